@@ -10,7 +10,7 @@ use jiff::ToSpan as _;
 use jiff::civil::Date;
 use serde_json::{Map, Value, json};
 
-use super::scope::Scope;
+use super::scope::{Scope, spaced};
 use super::{Session, offer};
 use crate::ai::bad_request;
 
@@ -131,7 +131,10 @@ impl Session<'_> {
         let written = arguments.all(&WHEN);
         let each = written.iter().filter_map(|text| dates::days(text, self.today, direction));
         let named = each.reduce(|one, other| (one.0.min(other.0), one.1.max(other.1)));
-        match named.or_else(|| dates::days(&self.turn.question, self.today, direction)) {
+        let (asked, when) = (dates::days(&self.turn.question, self.today, direction), arguments.text(&["when"]));
+        // a small model gets the dates wrong that it works out
+        let is_worked_out = when.contains(char::is_numeric) && !self.turn.question.contains(&when);
+        match asked.filter(|_| self.size.is_small && is_worked_out && !self.has_read()).or(named).or(asked) {
             Some((from, to)) if from == to && arguments.all(&["from"]) == written && !written.is_empty() => {
                 let end = if direction == Direction::Past { self.today } else { from.saturating_add(13.days()) };
                 Ok(Some((from, end.max(from))))
@@ -139,6 +142,12 @@ impl Session<'_> {
             None if written.iter().any(|text| text.contains(char::is_numeric)) => Err(bad_request(BAD_DAY)),
             days => Ok(days),
         }
+    }
+
+    /// Whether a word of the question begins with one of these.
+    pub(super) fn mentions(&self, beginnings: &str) -> bool {
+        let question = spaced(&self.turn.question).to_lowercase();
+        beginnings.split(' ').any(|start| question.contains(&format!(" {start}")))
     }
 
     pub(super) fn bad_day() -> ApiError {

@@ -23,8 +23,7 @@ use crate::facts::fact_conflicts;
 use crate::tools::card;
 
 const REWRITES_MAX: u8 = 3;
-const CARD_WORDS: [&str; 12] =
-    ["card", "imag", "pic", "graphi", "visu", "banner", "kart", "bild", "grafik", "kachel", "tarjeta", "cart"];
+const CARD: &str = "card imag pictur graphi visu banner kart zitatk bild grafik kachel tarjeta cart";
 const DEFAULT_TIME: Time = Time::constant(9, 0, 0, 0);
 pub(super) const PROPOSED: &str = "Proposed. If the user asked for more, call the next tool. Otherwise answer only: OK";
 
@@ -92,6 +91,14 @@ impl Session<'_> {
         self.schedule(local).map(Some)
     }
 
+    /// Words that the user put in quotation marks go on the card as they are, without the model's additions.
+    fn headline(&self, arguments: &Arguments) -> String {
+        let written = arguments.text(&["headline", "card"]);
+        let mut quoted = self.turn.question.split(['"', '“', '”', '„', '«', '»']).skip(1).step_by(2).map(str::trim);
+        let own = quoted.find(|words| !words.is_empty() && written.to_lowercase().contains(&words.to_lowercase()));
+        own.map_or(written, str::to_owned)
+    }
+
     pub(super) async fn propose_draft(&mut self, arguments: &Arguments) -> Result<Listing, ApiError> {
         let names = arguments.all(&["accounts", "account", "network", "networks"]).join(", ");
         let mut accounts = match names.as_str() {
@@ -105,12 +112,8 @@ impl Session<'_> {
                 fields.iter().filter(|(_, text)| !text.is_null()).map(|(id, text)| (id.clone(), text.clone())).collect()
             }
             // a small model makes one unasked
-            _ if self.size.is_small
-                && !CARD_WORDS.iter().any(|word| self.turn.question.to_lowercase().contains(word)) =>
-            {
-                Value::Null
-            }
-            _ => json!({ "headline": arguments.text(&["headline", "card"]) }),
+            _ if self.size.is_small && !self.mentions(CARD) => Value::Null,
+            _ => json!({ "headline": self.headline(arguments) }),
         };
         let card = card::take(self.call, &mut json!({ "card": card })).await?;
         let fields = json!({

@@ -11,6 +11,14 @@ use serde_json::json;
 use super::Session;
 use super::calls::Arguments;
 
+/// What posts are ranked by if the question has such a word.
+const RANKS: [(Sort, &str); 4] = [
+    (Sort::Views, "view impressi aufruf vistas visualiza vues"),
+    (Sort::Clicks, "clic klick cliq"),
+    (Sort::Likes, "likes liked curtid"),
+    (Sort::Replies, "replies comments antworten kommentare comentar comentár commentaire"),
+];
+
 /// A figure that no network reported is left out.
 fn figures(all: &[(Option<u64>, &str)]) -> String {
     Vec::from_iter(all.iter().filter_map(|(count, name)| Some(format!("{} {name}", (*count)?)))).join(", ")
@@ -46,6 +54,8 @@ impl Session<'_> {
     pub(super) async fn insights(&self, arguments: &Arguments) -> Result<Listing, ApiError> {
         let (days, scope) = (self.days(arguments, Direction::Past)?, self.scope(arguments));
         let rank_by = serde_json::from_value(json!(arguments.text(&["rank_by"]).to_lowercase())).ok();
+        let rank_by =
+            rank_by.or_else(|| RANKS.into_iter().find(|(_, words)| self.mentions(words)).map(|(rank, _)| rank));
         let (from, to) = days.map(|(from, to)| (from, to.min(self.today).max(from))).unzip();
         let request =
             GetInsights { from, to, rank_by, filter: scope.filter(), limit: Some(1), ..GetInsights::default() };
@@ -72,6 +82,8 @@ impl Session<'_> {
             let ranked = match rank_by {
                 Some(Sort::Views) => (counts.views, "views"),
                 Some(Sort::Clicks) => (counts.clicks, "clicks"),
+                Some(Sort::Likes) => (counts.likes, "likes"),
+                Some(Sort::Replies) => (counts.replies, "replies"),
                 _ => (post.engagements, "engagements"),
             };
             let (start, network) = (cut(&post.measured.text, self.size.excerpt), post.network.name());

@@ -48,7 +48,7 @@ const OFFERS: [Offer; 17] = [
         ("status", Required, "any|draft|waiting for approval|failed"), ("text", Optional, ""), ONLY,
     ]),
     offer("get_insights", Tool::GetInsights, "Says how we did: followers, engagement, views and the best posts.", &[
-        ("when", Optional, WHEN), ("rank_by", Optional, "engagements|views|clicks"), ONLY,
+        ("when", Optional, WHEN), ("rank_by", Extra, "engagements|views|clicks|likes|replies"), ONLY,
     ]),
     offer("get_best_times", Tool::GetBestTimes, "Says which times and formats work best.", &[ONLY]),
     offer("get_inbox", Tool::GetInbox, "Lists people's open comments, questions and complaints.", &[ONLY]),

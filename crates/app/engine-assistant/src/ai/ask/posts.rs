@@ -17,6 +17,7 @@ use crate::ai::bad_request;
 const FOUND_MAX: u32 = 50;
 /// A search that finds no more than this also gives the texts.
 const WITH_TEXT: usize = 3;
+const SLOTS: &str = "free slot gap empty room frei leer platz libre hueco créneau livre vazi";
 const TITLE_MAX: usize = 70;
 
 pub(super) fn text_of(draft: &Draft) -> String {
@@ -121,6 +122,8 @@ impl Session<'_> {
         let week = (self.today, self.today.saturating_add(6.days()));
         let ((from, to), scope) = (self.days(arguments, Direction::Future)?.unwrap_or(week), self.scope(arguments));
         let calendar = self.tools.calendar(from, to).await?;
+        // a small model recites whatever it is given
+        let with_slots = !self.size.is_small || self.mentions(SLOTS);
         let (mut rows, mut posts, mut slots) = (Vec::new(), 0, 0);
         for day in &calendar.days {
             let mut own: Vec<Row> = Vec::new();
@@ -137,11 +140,12 @@ impl Session<'_> {
                 .filter(|slot| Scope { accounts: Vec::new(), ..scope.clone() }.has(slot.persona, &slot.accounts));
             let free = Vec::from_iter(free.map(|slot| self.clock(slot.at)));
             slots += free.len();
-            own.extend((!free.is_empty()).then(|| format!("Free slots: {}", free.join(", ")).into()));
+            own.extend((with_slots && !free.is_empty()).then(|| format!("Free slots: {}", free.join(", ")).into()));
             rows.extend(own.into_iter().map(|row| Row { group: self.day(day.day), ..row }));
         }
         let (posts, slots) = (counted(posts, "post"), counted(slots, "free slot"));
-        Ok(Listing::new(format!("Calendar{}, {}: {posts}, {slots}.", scope.label(), self.period(from, to)), rows))
+        let slots = if with_slots { format!(", {slots}") } else { String::new() };
+        Ok(Listing::new(format!("Calendar{}, {}: {posts}{slots}.", scope.label(), self.period(from, to)), rows))
     }
 
     /// Also returns how many more there are.
