@@ -28,7 +28,7 @@ struct Language {
 
 const LANGUAGES: [Language; 5] = [
     Language {
-        common: "the is are was were you your has have had of and it this that with there here can cannot we our",
+        common: "the is are was were you your has have had of and it this that with there here can cannot we our up from for",
         fillers: "ve have has ll will m am be just now also already successfully all both gone went ahead and going to",
         speakers: "i me",
         passives: "been is are was were",
