@@ -29,6 +29,10 @@ fn the_download_fits_the_memory_and_says_what_will_run_it() {
         scene.ground.programs.memory.store(memory, Ordering::Relaxed);
         scene.ask("get_model_options", json!({ "vision": vision }))["download"].take()
     };
+    let pulled = offered(64 * GIGABYTE, false);
+    assert_eq!(json!([pulled["ollama"], pulled["can_run"]]), json!([scene.model.url(), true]));
+
+    scene.ask("change_assistant", json!({ "ports": [] }));
     let catalogue = scene.ask("get_assistant", json!({}))["catalogue"].take();
     let smallest = catalogue.as_array().unwrap().iter().min_by_key(|model| model["bytes"].as_u64()).unwrap();
     let just_enough = 2 * (smallest["bytes"].as_u64().unwrap() + GIGABYTE);
@@ -39,12 +43,7 @@ fn the_download_fits_the_memory_and_says_what_will_run_it() {
         assert_eq!((&download["model"], &download["fits_memory"]), (model, &json!(fits)), "{memory} bytes");
     }
     let seeing = offered(64 * GIGABYTE, true);
-    assert_eq!(
-        json!([seeing["model"]["vision"], seeing["ollama"], seeing["can_run"]]),
-        json!([true, scene.model.url(), true])
-    );
-    scene.ask("change_assistant", json!({ "ports": [] }));
-    assert_eq!(offered(64 * GIGABYTE, true)["can_run"], false);
+    assert_eq!(json!([seeing["model"]["vision"], seeing["can_run"]]), json!([true, false]));
 }
 
 #[test]

@@ -101,6 +101,7 @@ pub fn ModelChoices(props: &ChoicesProps) -> Html {
     }
     let (running, download) = options.data.map(|all| (all.running.clone(), all.download.clone())).unwrap_or_default();
     let is_first = running.is_none();
+    let download = download.filter(|download| download.can_run || is_first);
     html! {
         <div class="model-ways">
             if let Some(running) = running { <Running {running} /> }

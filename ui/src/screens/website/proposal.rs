@@ -35,25 +35,16 @@ pub fn Proposal(props: &Props) -> Html {
     let fault = if *tried { review.accepted().err() } else { None };
     let onaccept = {
         let (session, tried) = (session.clone(), tried.setter());
-        Callback::from(move |()| {
+        move |_: MouseEvent| {
             tried.set(true);
             accept(&session, &toaster);
-        })
-    };
-    let onkeydown = {
-        let onaccept = onaccept.clone();
-        move |event: KeyboardEvent| {
-            if (event.ctrl_key() || event.meta_key()) && event.key() == "Enter" {
-                event.prevent_default();
-                onaccept.emit(());
-            }
         }
     };
     let back = session.on(|state, _: MouseEvent| (state.step, state.error) = (Step::Address, None));
     let lead =
         if proposal.url.is_empty() { t.found_in_text().to_owned() } else { t.found_at(short_url(&proposal.url)) };
     html! {
-        <div class="website-proposal" {onkeydown}>
+        <div class="website-proposal">
             <div class="website-page">
                 <header><h2>{ t.found() }</h2><p class="website-lead">{ lead }</p></header>
                 if proposal.persona.is_some() { <Notice>{ t.adds_to_persona() }</Notice> }
@@ -78,7 +69,7 @@ pub fn Proposal(props: &Props) -> Html {
                 <div class="row wrap">
                     <Button id="website-back" look={Look::Quiet} icon={Icon::Left} disabled={is_saving} onclick={back}>{ t.back() }</Button>
                     <p class="grow sm muted" role="status">{ if is_saving { t.saving() } else { t.nothing_saved() } }</p>
-                    <Button id="website-accept" look={Look::Go} icon={Icon::Sparkle} busy={is_saving} onclick={onaccept.reform(|_: MouseEvent| ())}>{ t.accept() }</Button>
+                    <Button id="website-accept" look={Look::Go} icon={Icon::Sparkle} busy={is_saving} onclick={onaccept}>{ t.accept() }</Button>
                 </div>
             </div>
         </div>

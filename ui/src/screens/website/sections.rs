@@ -2,13 +2,15 @@
 
 use contract::accounts::ListAccounts;
 use contract::personas::ListPersonas;
+use domain::language::LanguageCode;
 use ui_state::screens::website::{Item, Review, excerpt, short_url};
 use yew::prelude::*;
 
 use super::session::Session;
 use crate::backend::use_query_for;
-use crate::components::{AccountChip, Choices, Field, Glyph, Icon, Switch, TextArea, TextInput, pick_chip};
+use crate::components::{AccountChip, Choices, Field, Glyph, Icon, Select, Switch, TextArea, TextInput, pick_chip};
 use crate::i18n::{Texts, use_texts};
+use crate::platform::language_names;
 
 fn toggle<T: 'static>(session: &Session, item: Item) -> Callback<T> {
     session.on_review(move |review, _| review.toggle(item))
@@ -58,7 +60,7 @@ pub fn facts(session: &Session, review: &Review, texts: &'static Texts) -> Html 
                 <input type="checkbox" checked={review.keeps(item)} aria-label={fact.title.clone()} onchange={toggle::<Event>(session, item)} />
                 <details class="grow">
                     <summary>
-                        <span class="grow"><b class="cut" dir="auto">{ &fact.title }</b><span class="cut sm muted" dir="auto">{ excerpt(&fact.text) }</span></span>
+                        <span class="grow"><b class="cut" dir="auto">{ &fact.title }</b><span class="cut sm muted" dir="auto">{ excerpt(fact) }</span></span>
                         <Glyph icon={Icon::Down} />
                     </summary>
                     <TextArea id={format!("website-fact-{place}")} rows={10} label={fact.title.clone()} value={fact.text.clone()} {oninput} />
@@ -96,7 +98,7 @@ pub fn audience(session: &Session, review: &Review, texts: &'static Texts) -> Ht
                     <TextInput id="website-region" value={proposal.region.clone()} oninput={session.on_review(|review, text: String| review.proposal.region = text)} />
                 </Field>
                 <Field id="website-language" label={texts.audiences.language()}>
-                    <TextInput id="website-language" placeholder="en" value={proposal.language.clone()} oninput={session.on_review(|review, text: String| review.proposal.language = text)} />
+                    <Language value={proposal.language.clone()} onchange={session.on_review(|review, tag: AttrValue| review.proposal.language = tag.to_string())} />
                 </Field>
             </div>
             <Choices class="chips" label={texts.audiences.topics()}>
@@ -106,6 +108,30 @@ pub fn audience(session: &Session, review: &Review, texts: &'static Texts) -> Ht
             </Choices>
         </section>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct LanguageProps {
+    value: AttrValue,
+    onchange: Callback<AttrValue>,
+}
+
+/// Every language, and the website's own variant of one, such as British English.
+#[component]
+fn Language(props: &LanguageProps) -> Html {
+    let (texts, proposed) = (use_texts(), props.value.clone());
+    let options = use_memo(texts, move |texts| {
+        let name = language_names(texts.language.code());
+        let others = LanguageCode::all().map(|code| AttrValue::from(code.as_str().to_owned()));
+        let named = |tag: AttrValue| {
+            let name = if tag.is_empty() { String::new() } else { name(tag.as_str()) };
+            (tag, AttrValue::from(name))
+        };
+        let mut options: Vec<_> = others.filter(|tag| *tag != proposed).chain([proposed.clone()]).map(named).collect();
+        options.sort_by(|(_, one), (_, other)| one.as_str().cmp(other.as_str()));
+        options
+    });
+    html! { <Select id="website-language" options={(*options).clone()} value={props.value.clone()} onchange={props.onchange.clone()} /> }
 }
 
 #[derive(Properties, PartialEq)]

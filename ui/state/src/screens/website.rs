@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use contract::website::PersonaProposal;
+use contract::website::{PersonaProposal, ProposedFact};
 
 use crate::slots::{self, Form, Row};
 
@@ -81,11 +81,13 @@ pub fn short_url(url: &str) -> &str {
     url.split_once("://").map_or(url, |(_, rest)| rest).trim_start_matches("www.").trim_end_matches('/')
 }
 
-/// The beginning of a fact on one line, without Markdown's marks.
-pub fn excerpt(text: &str) -> String {
-    const WORDS: usize = 30;
-    let is_mark = |word: &&str| word.chars().all(|letter| "#|-*:".contains(letter));
-    text.split_whitespace().filter(|word| !is_mark(word)).take(WORDS).collect::<Vec<_>>().join(" ")
+/// The beginning of a fact on one line, without Markdown's marks and without its title.
+pub fn excerpt(fact: &ProposedFact) -> String {
+    const LINES: usize = 8;
+    const CHARACTERS: usize = 200;
+    let lines = fact.text.lines().map(|line| line.trim_matches(['#', '|', '-', '*', ' ']));
+    let lines: Vec<&str> = lines.filter(|line| !line.is_empty() && *line != fact.title).take(LINES).collect();
+    lines.join(" · ").replace(" | ", " ").chars().take(CHARACTERS).collect()
 }
 
 #[cfg(test)]

@@ -22,15 +22,16 @@ async fn get_model_options(call: &Call, command: GetModelOptions) -> Result<Mode
     let servers = choose::find_servers(engine).await?;
     let has_runtime = config::llama_server(engine, &config::read(engine).await?).is_some();
     let memory = engine.ports.programs.memory_bytes();
-    let download = best_download(install::catalogue(engine), memory, command.vision).map(|model| {
-        let is_pullable = catalogue::models().iter().any(|listed| listed.id == model.id && !listed.ollama.is_empty());
-        let ollama = servers.iter().find(|server| server.can_pull).filter(|_| is_pullable && !has_runtime);
-        ModelDownload {
-            fits_memory: fits(&model, memory),
-            can_run: has_runtime || ollama.is_some(),
-            ollama: ollama.map(|server| server.url.clone()).unwrap_or_default(),
-            model,
-        }
+    let ollama = servers.iter().find(|server| server.can_pull).filter(|_| !has_runtime);
+    let mut models = install::catalogue(engine);
+    if ollama.is_some() {
+        models.retain(|model| catalogue::models().iter().any(|it| it.id == model.id && !it.ollama.is_empty()));
+    }
+    let download = best_download(models, memory, command.vision).map(|model| ModelDownload {
+        fits_memory: fits(&model, memory),
+        can_run: has_runtime || ollama.is_some(),
+        ollama: ollama.map(|server| server.url.clone()).unwrap_or_default(),
+        model,
     });
     Ok(ModelOptions { running: best_running(&servers), download })
 }
