@@ -38,6 +38,17 @@ fn a_dropped_statement_is_a_warning_and_the_reply_says_what_was_checked() {
 }
 
 #[test]
+fn a_translation_may_translate_a_country_but_not_reverse_a_word() {
+    let scene = Scene::new();
+    let text = "Our new coffee comes from a small farm in Indonesia.";
+    let request = json!({ "task": "translate", "text": text, "language": "de" });
+    let good = suggestion(&scene, request.clone(), "Unser neuer Kaffee kommt von einer kleinen Farm in Indonesien.", 1);
+    assert_eq!((&good["ok"], &good["warnings"]), (&json!(true), &json!([])));
+    let wrong = suggestion(&scene, request, "Unser neuer Kaffee kommt von einer großen Farm in Indonesien.", 1);
+    assert_eq!(wrong["warnings"], json!([{ "warning": "changed", "original": "small", "text": "großen" }]));
+}
+
+#[test]
 fn a_reply_repeats_a_customers_values_but_grants_no_promise() {
     let scene = Scene::new();
     let request = json!({ "task": "reply", "text": "Can I get 2 loaves on Friday, with free delivery?" });
@@ -48,7 +59,7 @@ fn a_reply_repeats_a_customers_values_but_grants_no_promise() {
 }
 
 #[test]
-fn the_entailment_model_warns_about_what_the_rules_miss() {
+fn the_entailment_model_adds_its_warning_to_those_of_the_rules() {
     let scene = Scene::new();
     if !testkit::text_models::install(&scene.folder.path().join("profile")) {
         return;
@@ -58,5 +69,5 @@ fn the_entailment_model_warns_about_what_the_rules_miss() {
     let good = suggestion(&scene, request.clone(), "The council approved our terrace at 19:30.", 1);
     assert_eq!((&good["warnings"], &good["checked"][6]), (&json!([]), &json!("contradictions")));
     let wrong = suggestion(&scene, request, "The council vetoed our terrace at 19:30.", 1);
-    assert_eq!((&wrong["ok"], &wrong["warnings"][0]["warning"]), (&json!(true), &json!("contradiction")));
+    assert_eq!((&wrong["ok"], &wrong["warnings"][1]["warning"]), (&json!(true), &json!("contradiction")));
 }

@@ -173,4 +173,17 @@ mod tests {
             assert!(patterns.all(|pattern| !pattern.contains([' ', '-', 'ß'])), "{line}");
         }
     }
+
+    /// Otherwise a correct translation would be told that it invents the claim.
+    #[test]
+    fn every_language_knows_every_claim() {
+        let keys = |words: &'static str| -> std::collections::BTreeSet<&str> {
+            let rows = [COMMON, words].into_iter().flat_map(str::lines).filter_map(row);
+            let claims = rows.filter(|(class, ..)| matches!(class, Class::Promise | Class::Claim | Class::Support));
+            claims.map(|(_, key, _)| key).collect()
+        };
+        for (language, _, words) in LANGUAGES {
+            assert_eq!(keys(words), keys(LANGUAGES[0].2), "{language}");
+        }
+    }
 }

@@ -14,8 +14,10 @@ const LISTS: [(List, &str); 3] = [
     (List::Things, include_str!("../data/things.txt")),
     (List::Loaded, include_str!("../data/loaded.txt")),
 ];
+const THESAURUS: &str = include_str!("../data/thesaurus.txt");
 const LANGUAGES: [&str; 5] = ["en", "de", "fr", "es", "pt"];
-const PLURALS: [&str; 4] = ["s", "es", "n", "x"];
+const PLURALS: [&str; 5] = ["", "s", "es", "n", "x"];
+const INFLECTIONS: [&str; 9] = ["", "s", "e", "es", "en", "er", "em", "ly", "ment"];
 /// In bytes. No listed beginning or ending of a compound is longer.
 const PART_MAX: usize = 16;
 
@@ -24,6 +26,8 @@ pub(crate) enum List {
     Opposites,
     Things,
     Loaded,
+    /// More opposites, for English only. Their words have many meanings, so they need a closer fit.
+    Thesaurus,
 }
 
 /// The same in every language.
@@ -31,6 +35,11 @@ pub(crate) enum List {
 pub(crate) struct Group {
     pub list: List,
     name: &'static str,
+}
+
+impl Group {
+    /// Positive and negative words.
+    pub(crate) const TONE: Self = Self { list: List::Thesaurus, name: "" };
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -41,6 +50,10 @@ pub(crate) struct Sense {
 }
 
 impl Sense {
+    pub(crate) fn opposite(self) -> Self {
+        Self { side: usize::from(self.side == 0), ..self }
+    }
+
     /// Whether a cheerful rewrite may add it, as it may "lovely" or "coffee".
     pub(crate) fn is_friendly(self) -> bool {
         self.group.name.ends_with('+') && (self.side == 0 || self.group.list == List::Things)
@@ -75,13 +88,18 @@ fn lines(language: &str) -> impl Iterator<Item = (Group, std::str::Split<'static
     )
 }
 
+fn thesaurus() -> impl Iterator<Item = (Group, std::str::Split<'static, char>)> {
+    let lines = THESAURUS.lines().filter(|line| !line.starts_with('#')).enumerate();
+    lines.map(|(number, name)| (if number == 0 { Group::TONE } else { Group { name, ..Group::TONE } }, name.split('|')))
+}
+
 impl Table {
     fn of(lexicon: &Lexicon) -> Option<&'static Self> {
         static TABLES: [OnceLock<Table>; LANGUAGES.len()] = [const { OnceLock::new() }; _];
         let (_, cell) = LANGUAGES.iter().zip(&TABLES).find(|(code, _)| **code == lexicon.language)?;
         Some(cell.get_or_init(|| {
             let mut table = Self::default();
-            for (group, sides) in lines(lexicon.language) {
+            for (group, sides) in lines(lexicon.language).chain(thesaurus().filter(|_| lexicon.language == "en")) {
                 for (side, phrases) in sides.enumerate() {
                     phrases.split_whitespace().for_each(|phrase| table.add(lexicon, phrase, Sense { group, side }));
                 }
@@ -93,12 +111,19 @@ impl Table {
     fn add(&mut self, lexicon: &Lexicon, phrase: &str, sense: Sense) {
         let mut words = split(phrase.trim_matches(['*', '='])).into_iter().map(|token| token.word);
         let first = words.next().unwrap_or_default();
+        let forms = |root: &str, endings: &[&str]| -> Vec<Key> {
+            endings.iter().map(|ending| Key::Word(format!("{root}{ending}"))).collect()
+        };
         let keys = match phrase {
             _ if phrase.ends_with('*') => vec![Key::Start(first)],
             _ if phrase.starts_with('*') => vec![Key::End(first)],
             _ if phrase.starts_with('=') || words.len() > 0 && sense.group.name == "ignored" => vec![Key::Word(first)],
-            _ if sense.group.list == List::Things => {
-                PLURALS.iter().chain(&[""]).map(|ending| Key::Word(format!("{first}{ending}"))).collect()
+            _ if sense.group.list == List::Things => forms(&first, &PLURALS),
+            // by its stem, the French "pourri" (rotten) would be "pourrait" (could)
+            _ if sense.group.list == List::Loaded && sense.side == 0 && !sense.is_friendly() => {
+                self.add(lexicon, phrase, Sense { side: 1, ..sense });
+                let feminine = first.strip_suffix('o').map(|root| forms(root, &["a", "as", "amente"]));
+                [forms(&first, &INFLECTIONS), feminine.unwrap_or_default()].concat()
             }
             _ => vec![Key::Stem(lexicon.stem(&first))],
         };
@@ -122,21 +147,23 @@ impl Table {
             keys.extend(word.get(..length).map(|start| Key::Start(start.to_owned())));
             keys.extend(word.get(word.len() - length..).map(|end| Key::End(end.to_owned())));
         }
-        if lexicon.language == "de" {
-            // the stemmer leaves "kauft", "kaufte" and "gekauft" apart from "kaufen"
-            let verb = first.stem.strip_suffix("et").or_else(|| first.stem.strip_suffix('t'));
-            let verbs = verb.into_iter().flat_map(|verb| [Some(verb), verb.strip_prefix("ge")]).flatten();
-            keys.extend(verbs.filter(|verb| verb.len() > 3).map(|verb| Key::Stem(verb.to_owned())));
-        }
+        // the stemmers keep "kaufte" and "gekauft" apart from "kaufen", and "terminent" from "terminer"
+        let verb = match lexicon.language {
+            "de" => first.stem.strip_suffix("et").or_else(|| first.stem.strip_suffix('t')),
+            "fr" if !word.ends_with("ment") => word.strip_suffix("nt").filter(|verb| verb.ends_with('e')),
+            _ => None,
+        };
+        let verbs = verb.into_iter().flat_map(|verb| [Some(verb), verb.strip_prefix("ge")]).flatten();
+        keys.extend(verbs.filter(|verb| verb.len() > 3).map(|verb| Key::Stem(lexicon.stem(verb))));
         let found: Vec<_> = keys.iter().flat_map(|key| self.get(key, rest)).collect();
-        if !found.is_empty() {
+        if found.iter().any(|(_, sense)| sense.group.list != List::Thesaurus) {
             return found;
         }
         // "unkind" is on the other side from "kind"
         let bases = lexicon.negative_prefixes.iter().filter_map(|prefix| word.strip_prefix(prefix));
         let bases = bases.filter(|base| base.len() > 4).flat_map(|base| self.get(&Key::Stem(lexicon.stem(base)), &[]));
         let opposites = bases.filter(|(_, sense)| sense.group.list == List::Opposites);
-        opposites.map(|(length, sense)| (length, Sense { side: usize::from(sense.side == 0), ..sense })).collect()
+        opposites.map(|(length, sense)| (length, sense.opposite())).chain(found).collect()
     }
 }
 
@@ -149,8 +176,10 @@ pub(crate) fn uses(text: &Text<'_>) -> Vec<Use> {
         let longest = found.iter().map(|(length, _)| *length).max().unwrap_or(1);
         found.retain(|(length, _)| *length == longest);
         found.dedup();
-        let is_ignored =
-            |group: Group| found.iter().any(|(_, sense)| sense.group == Group { name: "ignored", ..group });
+        let is_ignored = |group: Group| {
+            let list = if group.list == List::Thesaurus { List::Opposites } else { group.list };
+            found.iter().any(|(_, sense)| sense.group == Group { list, name: "ignored" })
+        };
         let meant = found.iter().filter(|(_, sense)| !is_ignored(sense.group));
         all.extend(meant.map(|(_, sense)| Use { sense: *sense, tokens: at..at + longest }));
         at += longest;

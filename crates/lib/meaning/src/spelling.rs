@@ -30,28 +30,39 @@ pub(crate) fn unaccented(word: &str) -> String {
     word.chars().map(bare).collect()
 }
 
-/// Without the differences in how the five languages write a sound.
-fn sound(word: &str) -> Vec<char> {
-    let word = unaccented(word).replace("ph", "f").replace("sch", "s").replace("ou", "u").replace("qu", "c");
-    let same = |letter: char| match letter {
-        'h' => None,
-        'k' | 'z' => Some('c'),
-        'y' | 'j' => Some('i'),
-        'w' => Some('v'),
-        _ => Some(letter),
-    };
-    let mut letters: Vec<char> = word.chars().filter_map(same).collect();
-    letters.dedup();
-    letters
+/// A word without the differences in how the five languages write a sound.
+pub(crate) struct Sound {
+    letters: Vec<char>,
+    consonants: Vec<char>,
 }
 
-/// Whether they may be one word in two languages: they differ only in their endings, or in a vowel.
+impl Sound {
+    pub(crate) fn of(word: &str) -> Self {
+        let word = unaccented(word).replace("ph", "f").replace("sch", "s").replace("ou", "u").replace("qu", "c");
+        let same = |letter: char| match letter {
+            'h' => None,
+            'k' | 'z' => Some('c'),
+            'y' | 'j' => Some('i'),
+            'w' => Some('v'),
+            _ => Some(letter),
+        };
+        let mut letters: Vec<char> = word.chars().filter_map(same).collect();
+        letters.dedup();
+        Self { consonants: letters.iter().copied().filter(|letter| !"aeiou".contains(*letter)).collect(), letters }
+    }
+
+    /// Whether they may be one word in two languages: they differ only in their endings, or in their vowels.
+    pub(crate) fn resembles(&self, other: &Self) -> bool {
+        let same = self.letters.iter().zip(&other.letters).take_while(|(ours, theirs)| ours == theirs).count();
+        let (ours, theirs) = (self.letters.len(), other.letters.len());
+        same == ours.max(theirs)
+            || same >= ours.min(theirs).saturating_sub(2).clamp(4, 6)
+            || (self.consonants.len() >= 3 && self.consonants == other.consonants)
+    }
+}
+
 pub(crate) fn are_cognates(one: &str, other: &str) -> bool {
-    let (one, other) = (sound(one), sound(other));
-    let (shorter, same) = (one.len().min(other.len()), one.iter().zip(&other).take_while(|(a, b)| a == b).count());
-    let consonants = |word: &[char]| word.iter().filter(|letter| !"aeiou".contains(**letter)).copied().collect();
-    let (ours, theirs): (Vec<char>, Vec<char>) = (consonants(&one), consonants(&other));
-    one == other || same >= shorter.saturating_sub(2).clamp(4, 6) || (ours.len() >= 3 && ours == theirs)
+    Sound::of(one).resembles(&Sound::of(other))
 }
 
 /// Each place or language is the number of its line.

@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 use crate::Span;
 use crate::lexicon::{Class, Lexicon, Term};
 use crate::read::{self, Found};
-use crate::senses::{self, Use};
+use crate::senses::{self, Sense, Use};
 use crate::tokens::{Gap, Shape, Token, split};
 
 #[derive(Debug)]
@@ -58,6 +58,11 @@ impl<'a> Text<'a> {
 
     pub(crate) fn senses(&self) -> &[Use] {
         self.senses.get_or_init(|| senses::uses(self))
+    }
+
+    pub(crate) fn senses_at(&self, at: usize) -> impl Iterator<Item = Sense> {
+        let later = self.senses().iter().skip(self.senses().partition_point(|one| one.tokens.end <= at));
+        later.take_while(move |one| one.tokens.start <= at).map(|one| one.sense)
     }
 
     fn ends_sentence(&self, at: usize) -> bool {

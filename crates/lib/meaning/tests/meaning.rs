@@ -1,5 +1,5 @@
 use meaning::sort::Message;
-use meaning::{Keep, Text, claims, compare, sentences, values};
+use meaning::{Change, Keep, Text, claims, compare, sentences, values};
 
 const REWRITES: &str = include_str!("rewrites.txt");
 
@@ -28,6 +28,44 @@ fn good_answers_pass_and_wrong_ones_are_flagged() {
         }
     }
     assert!(count > 200 && misjudged.is_empty(), "{} of {count}:\n{}", misjudged.len(), misjudged.join("\n"));
+}
+
+#[test]
+fn a_warning_names_the_words_in_question() {
+    let cases = [
+        ("Our new tent is our lightest yet.", "Our new tent is our heaviest yet.", "lightest", "heaviest"),
+        ("Die Suppe ist heute kalt.", "The soup is hot today.", "kalt", "hot"),
+        ("Our café needs a barista.", "Our rooftop café needs a barista.", "", "rooftop"),
+        ("A tart with pears.", "Pears and a hint of cinnamon, in a tart!", "", "cinnamon"),
+        ("The tea is from Sri Lanka.", "Der Tee ist aus Südafrika.", "Sri Lanka", "Südafrika"),
+        (
+            "Según Ximena Barros, el pan es bueno.",
+            "According to Thornbury, the bread is good.",
+            "Ximena Barros",
+            "Thornbury",
+        ),
+    ];
+    for (original, answer, old, new) in cases {
+        let (original, text) = (Text::new(original, None), Text::new(answer, None));
+        let quote = |found: meaning::Difference| match found.change {
+            Change::Replaced(from, to) => (original.quote(&from), text.quote(&to)),
+            Change::Added(span) => ("", text.quote(&span)),
+            other => panic!("{answer}: {other:?}"),
+        };
+        let found: Vec<_> = compare(&original, &[], &text, Keep::Everything).into_iter().map(quote).collect();
+        assert_eq!(found, [(old, new)]);
+    }
+}
+
+#[test]
+fn an_instruction_or_a_fact_supports_added_words() {
+    let (original, text) = (
+        Text::new("We sell bikes and a small cake.", None),
+        Text::new("We sell electric bikes and a big walnut cake.", None),
+    );
+    assert_eq!(compare(&original, &[], &text, Keep::Everything).len(), 3);
+    let facts = [Text::new("All bikes are electric. Say that the cake is big. It has walnuts.", None)];
+    assert_eq!(compare(&original, &facts, &text, Keep::Everything), []);
 }
 
 #[test]

@@ -13,6 +13,8 @@ use crate::{Span, Text};
 
 /// Of replaced and added words. Nobody reads more warnings.
 const WORDS_MAX: usize = 40;
+/// In tokens.
+const SHORT_SOURCE: usize = 60;
 
 /// How much of the original a text has to keep.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -92,6 +94,11 @@ impl<'a> Pair<'a> {
 
     fn is_translation(self) -> bool {
         self.original.language() != self.text.language()
+    }
+
+    /// Whether the text picks from a long source, which has many words that the text lacks.
+    fn is_excerpt(self) -> bool {
+        self.keep == Keep::Nothing && self.original.tokens.len() > SHORT_SOURCE
     }
 
     /// The token that is as far into the original as `new` is into the text.

@@ -5,11 +5,14 @@ use std::collections::HashSet;
 use super::{Change, Difference, Keep, Pair, Subject};
 use crate::Text;
 use crate::lexicon::{Class, Term};
-use crate::spelling::{are_cognates, is_english_word, named_places, related_places, unaccented};
+use crate::spelling::{Sound, is_english_word, named_places, related_places, unaccented};
 use crate::tokens::{Gap, Shape, Token};
 
 /// How many tokens on either side of its place a name is looked for in another form. Keeps the work linear.
-const REACH: usize = 400;
+const REACH: usize = 200;
+
+/// Of the capitalised words that either text lacks.
+const COMPARED_MAX: usize = 200;
 
 /// How sure it is that a word is a name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,6 +37,7 @@ fn is_candidate(token: &Token) -> bool {
         && token.is_content()
         && !token.in_value
         && token.term(Class::Short).is_none()
+        && token.term(Class::Place).is_none_or(|place| place.length > 1)
         && token.term(Class::Common).is_none_or(|common| common.key == "adjective")
 }
 
@@ -71,22 +75,36 @@ fn is_derived(word: &str, name: &str) -> bool {
     name.len() > 4 && word.strip_prefix(name).is_some_and(|rest| ENDINGS.contains(&rest))
 }
 
+/// A word as it is compared between languages.
+struct Spelled {
+    sound: Sound,
+    /// The place whose name it is part of.
+    place: Option<usize>,
+    /// The places that it may be derived from.
+    related: &'static [usize],
+}
+
 /// A text, prepared for looking names up in it.
 struct Index<'a> {
     text: &'a Text<'a>,
     words: HashSet<String>,
     /// For each token.
-    places: Vec<Option<usize>>,
+    spelled: Vec<Spelled>,
 }
 
 impl<'a> Index<'a> {
     fn new(text: &'a Text<'a>) -> Self {
         let words = text.tokens.iter().map(|token| unaccented(token.word.trim_end_matches('s'))).collect();
-        Self { text, words, places: named_places(text) }
+        let spell = |(token, place): (&Token, _)| Spelled {
+            sound: Sound::of(&token.word),
+            place,
+            related: related_places(&token.word),
+        };
+        Self { text, words, spelled: text.tokens.iter().zip(named_places(text)).map(spell).collect() }
     }
 
     fn place(&self, at: usize) -> Option<usize> {
-        self.places.get(at).copied().flatten()
+        self.spelled.get(at)?.place
     }
 
     /// The tokens where the token `at` of `other` would be: all of them, unless the text is long.
@@ -102,22 +120,33 @@ impl<'a> Index<'a> {
 
     /// Whether it has the name in any spelling or language.
     fn mentions(&self, own: &Self, at: usize) -> bool {
-        let (word, ours) = (own.text.word(at), own.place(at));
-        let (is_foreign, related) = (self.text.language() != own.text.language(), related_places(word));
-        let is_translation = |there: usize| match (ours, self.place(there)) {
-            // Austria isn't Australia
-            (Some(ours), Some(theirs)) => ours == theirs,
-            _ if !is_foreign || own.text.has(at, Class::Person) => false,
-            (ours, theirs) => {
-                let other = self.text.word(there);
-                let is_related = |place: &usize| ours == Some(*place) || related.contains(place);
-                self.text.is(there, Token::is_content)
-                    && (are_cognates(word, other) || related_places(other).iter().chain(&theirs).any(is_related))
+        let (word, Some(ours)) = (own.text.word(at), own.spelled.get(at)) else { return false };
+        let (is_foreign, is_person) = (self.text.language() != own.text.language(), own.text.has(at, Class::Person));
+        let is_related = |place: &usize| ours.place == Some(*place) || ours.related.contains(place);
+        let is_same = |there: usize| {
+            let (Some(token), Some(theirs)) = (self.text.tokens.get(there), self.spelled.get(there)) else {
+                return false;
+            };
+            match (ours.place, theirs.place) {
+                // Austria isn't Australia
+                (Some(ours), Some(theirs)) => ours == theirs,
+                // "Centre" for "Center"
+                (None, None) if !is_foreign => {
+                    ours.sound.resembles(&theirs.sound)
+                        && !is_person
+                        && is_english_word(word)
+                        && is_english_word(&token.word)
+                }
+                _ if !is_foreign && !token.capitalised => false,
+                _ => {
+                    let is_derived = !is_person && theirs.related.iter().chain(&theirs.place).any(is_related);
+                    (is_derived || ours.sound.resembles(&theirs.sound)) && token.is_content()
+                }
             }
         };
         self.words.contains(&unaccented(word.trim_end_matches('s')))
             || has_form(self.text, self.reach(own, at), own.text, at)
-            || self.reach(own, at).any(is_translation)
+            || self.reach(own, at).any(is_same)
     }
 
     /// The names that none of the others has.
@@ -136,20 +165,21 @@ impl<'a> Index<'a> {
 
 /// Whether it is no English word, nor derived from a name as "Mediterranean" and "Buddhism" are.
 fn is_proper(text: &Text<'_>, at: usize) -> bool {
-    const DERIVED: [&str; 9] = ["ian", "ean", "can", "ese", "ish", "ic", "ism", "ist", "tion"];
+    const DERIVED: &str = "ian ean can ese ish ic ism ist tion ment ship ing tie ou able ance ity ial ern";
     let word = text.word(at);
     text.language() == "en"
-        && !text.is(at, |token| token.all_capitals)
-        && word.len() > 2
+        // neither is an abbreviation such as "ATMs"
+&& text.quote(&text.span(at..at + 1)).chars().take(3).filter(|letter| letter.is_uppercase()).count() < 3
+&& word.len() > 3
         && !is_english_word(word)
-        && !DERIVED.iter().any(|ending| word.trim_end_matches('s').ends_with(ending))
+        && !DERIVED.split(' ').any(|ending| word.trim_end_matches('s').ends_with(ending))
 }
 
 /// Whether these tokens of `other` have the name inflected, in a compound, abbreviated or as the lexicon translates it.
 fn has_form(other: &Text<'_>, tokens: crate::Span, own: &Text<'_>, at: usize) -> bool {
     let Some(name) = own.tokens.get(at) else { return false };
     // the "York" of "New York"
-    let whole = listed(own, at.wrapping_sub(1)).filter(|term| term.length > 1).or_else(|| listed(own, at));
+    let whole = (0..4).rev().find_map(|back| listed(own, at.checked_sub(back)?).filter(|term| term.length > back));
     tokens.clone().zip(other.slice(tokens)).any(|(place, token)| {
         let is_compound = token.shape == Shape::Reference
             || (other.lexicon.capitalises_nouns && token.word.len() > name.word.len() + 1);
@@ -180,8 +210,19 @@ fn look_alike(one: &str, other: &str) -> bool {
 /// The capitalised words around `at`.
 fn full_name(text: &Text<'_>, at: usize) -> crate::Span {
     let belongs = |at: &usize| text.is(*at, is_candidate) && evidence(text, *at) > Evidence::None;
-    let start = (at.saturating_sub(3)..at).rev().take_while(belongs).last().unwrap_or(at);
+    // the "After" of "After Maria Lindqvist"
+    let opens_sentence =
+        |at: usize| text.is_initial(at) && listed(text, at).is_none() && is_english_word(text.word(at));
+    let start =
+        (at.saturating_sub(3)..at).rev().take_while(|at| belongs(at) && !opens_sentence(*at)).last().unwrap_or(at);
     start..(at + 1..at + 4).take_while(belongs).last().unwrap_or(at) + 1
+}
+
+/// Whether it only says what a name that both texts have is: the "River" of "Yangtze River".
+fn is_label(text: &Text<'_>, at: usize, missing: &[(usize, Evidence)]) -> bool {
+    let (new, kept): (Vec<usize>, Vec<usize>) =
+        full_name(text, at).partition(|at| missing.binary_search_by_key(at, |(at, _)| *at).is_ok());
+    text.language() == "en" && !kept.is_empty() && new.into_iter().all(|at| is_english_word(text.word(at)))
 }
 
 pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
@@ -191,9 +232,10 @@ pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
     let (sources, written): (Vec<Index<'_>>, _) = (pair.sources().map(Index::new).collect(), [Index::new(text)]);
     let mut lost: Vec<_> =
         sources.iter().take(1).flat_map(|own| own.missing(&written, pair.is_translation())).collect();
-    let added = written.iter().flat_map(|own| own.missing(&sources, pair.is_translation()));
+    let added: Vec<_> = written.iter().flat_map(|own| own.missing(&sources, pair.is_translation())).collect();
+    lost.truncate(COMPARED_MAX);
     let (mut all, mut next) = (Vec::new(), 0);
-    for (new, is) in added {
+    for &(new, is) in added.iter().take(COMPARED_MAX) {
         let shares = |old: usize, step: isize| {
             let (old, new) = (old.wrapping_add_signed(step), new.wrapping_add_signed(step));
             original.word(old) == text.word(new) && text.shape(new) == Some(Shape::Word)
@@ -201,7 +243,13 @@ pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
         let shares_name = |old: usize| {
             [-1, 1].into_iter().any(|step| shares(old, step) && text.is(new.wrapping_add_signed(step), is_candidate))
         };
+        // otherwise any name that is missing would do
+        let is_in_place = |old: usize| match keep {
+            Keep::Nothing => !pair.is_excerpt() || shares(old, -1) || shares(old, 1),
+            _ => !pair.is_translation() || pair.is_near(old, new),
+        };
         let replaces = |(old, was): &&(usize, Evidence)| match (is.min(*was), is.max(*was)) {
+            _ if !is_in_place(*old) => false,
             // "Anika talks" for "Priya will talk"
             (Evidence::None, Evidence::Known)
                 if *was == Evidence::Known && text.is_initial(new) && !pair.is_translation() =>
@@ -248,7 +296,9 @@ pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
                 lost.retain(|(at, _)| !old.contains(at));
                 all.push(Change::Replaced(original.span(old), text.span(name.clone())).of(Subject::Name, certain));
             }
-            None if is >= enough => all.push(Change::Added(text.span(name.clone())).of(Subject::Name, false)),
+            None if is >= enough && !is_label(text, new, &added) => {
+                all.push(Change::Added(text.span(name.clone())).of(Subject::Name, false))
+            }
             None => continue,
         }
         next = name.end;

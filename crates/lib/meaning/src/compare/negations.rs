@@ -1,7 +1,10 @@
 //! Statements that are turned into their opposite.
 
-use super::{Change, Difference, Keep, Subject, senses};
+use std::collections::{HashMap, HashSet};
+
+use super::{Change, Difference, Keep, SHORT_SOURCE, Subject, senses};
 use crate::lexicon::{Class, Term};
+use crate::spelling::is_english_word;
 use crate::tokens::{Gap, Shape, Token};
 use crate::{Span, Text};
 
@@ -105,6 +108,12 @@ fn is_prefixed(text: &Text<'_>, word: &str, base: &str) -> bool {
     base.len() > 3 && word.strip_suffix(base).is_some_and(|prefix| text.lexicon.negative_prefixes.contains(&prefix))
 }
 
+/// "Unwilling", which a translation may spell as "not willing".
+fn is_english_negative(text: &Text<'_>, at: usize) -> bool {
+    text.language() == "en"
+        && text.word(at).strip_prefix("un").is_some_and(|base| base.len() > 4 && is_english_word(base))
+}
+
 fn fate(own: &Text<'_>, not: usize, other: &Text<'_>) -> Fate {
     let mut clause = own.clause(not);
     clause.end = (not + 3..clause.end)
@@ -122,11 +131,16 @@ fn fate(own: &Text<'_>, not: usize, other: &Text<'_>) -> Fate {
     if is_double && !(0..other.tokens.len()).any(|at| is_negative(other, at)) {
         return Fate::Kept;
     }
+    let elsewhere: HashSet<&str> =
+        [0..clause.start, clause.end..usize::MAX].into_iter().flat_map(|tokens| stems(own.slice(tokens))).collect();
+    let has_own_source = (0..own.tokens.len()).any(|at| !clause.contains(&at) && is_negative(own, at));
+    let repeats_head = stems(&own.tokens).iter().filter(|word| **word == head).count() > 1;
+    let keeps_head = stems(&other.tokens).contains(&head);
     // in "not cancelled", another "cancelled" doesn't stand for the "not"
     let denies = |at: usize| {
         // "card only" can stand for "no cash", but "cash only" can't
         if other.term(at, Class::Negative).is_some_and(|term| term.key == "only") {
-            return !stems(&other.tokens).contains(&head)
+            return !keeps_head
                 && !other.is(at.wrapping_sub(1), |token| {
                     token.is_content() && !token.in_value && words.contains(&token.stem.as_str())
                 });
@@ -134,7 +148,9 @@ fn fate(own: &Text<'_>, not: usize, other: &Text<'_>) -> Fate {
         other.has(at, Class::Not)
             || other.is(at, |token| {
                 is_prefixed(other, &token.stem, head)
-                    || (is_negative(other, at) && !words.contains(&token.stem.as_str()))
+                    || ((is_negative(other, at)
+                        || (is_english_negative(other, at) && !elsewhere.contains(token.stem.as_str())))
+                        && !words.contains(&token.stem.as_str()))
             })
     };
     let (mut best, mut start, mut has_stand_in) = (None, 0, false);
@@ -149,19 +165,14 @@ fn fate(own: &Text<'_>, not: usize, other: &Text<'_>) -> Fate {
             && other.term(range.start, Class::Join).is_none_or(|join| join.key == "list");
         let is_denied =
             range.clone().any(denies) || (is_item && (other.sentence(range.start).start..range.start).any(denies));
-        let is_about_something_else = || {
-            let elsewhere = [stems(own.slice(0..clause.start)), stems(own.slice(clause.end..usize::MAX))].concat();
-            theirs.iter().filter(|word| elsewhere.contains(word)).count() > shared
-        };
-        let has_own_source = || (0..own.tokens.len()).any(|at| !clause.contains(&at) && is_negative(own, at));
-        let repeats_head = || stems(&own.tokens).iter().filter(|word| **word == head).count() > 1;
+        let is_about_something_else = || theirs.iter().filter(|word| elsewhere.contains(*word)).count() > shared;
         let is_plain = shared > 0 || theirs.len() <= 1 || range.clone().any(|at| other.has(at, Class::No));
         if is_denied && (has_head || (is_plain && !is_about_something_else())) {
             return Fate::Kept;
         }
-        has_stand_in |= is_denied && (!is_about_something_else() || !has_own_source());
+        has_stand_in |= is_denied && (!is_about_something_else() || !has_own_source);
         let matches = if has_head {
-            !(repeats_head() && is_about_something_else())
+            !(repeats_head && is_about_something_else())
         } else {
             shared >= 2 && 2 * shared >= words.len()
         };
@@ -205,7 +216,9 @@ pub(crate) fn compare(original: &Text<'_>, text: &Text<'_>, keep: Keep) -> Vec<D
         let mut clauses: Vec<usize> = negators(own).into_iter().map(|at| own.sentence(at).start).collect();
         clauses.dedup();
         let theirs = (0..other.tokens.len()).filter(|at| {
-            is_negative(other, *at) || other.term(*at, Class::Idiom).is_some_and(|idiom| idiom.key == "not")
+            is_negative(other, *at)
+                || is_english_negative(other, *at)
+                || other.term(*at, Class::Idiom).is_some_and(|idiom| idiom.key == "not")
         });
         if theirs.count() >= clauses.len() { Fate::Kept } else { Fate::Absent }
     };
@@ -231,15 +244,25 @@ pub(crate) fn compare(original: &Text<'_>, text: &Text<'_>, keep: Keep) -> Vec<D
     all
 }
 
+/// Where each word first stands.
+fn places<'a>(text: &'a Text<'_>) -> HashMap<&'a str, usize> {
+    text.tokens.iter().enumerate().rev().map(|(at, token)| (token.word.as_str(), at)).collect()
+}
+
 /// "Suitable" for "unsuitable", or the reverse.
 fn changed_prefix(original: &Text<'_>, text: &Text<'_>) -> Option<Difference> {
     let find = |own: &Text<'_>, other: &Text<'_>| {
-        let place = |text: &Text<'_>, word: &str| text.tokens.iter().position(|token| token.word == word);
+        let (ours, others) = (places(own), places(other));
         own.tokens.iter().enumerate().find_map(|(at, token)| {
             let mut bases = own.lexicon.negative_prefixes.iter().filter_map(|prefix| token.word.strip_prefix(prefix));
             let base = bases.find(|base| base.len() > 3)?;
-            let theirs = place(other, base).filter(|_| place(own, base).or(place(other, &token.word)).is_none())?;
-            (negator(own, at).is_some() == negator(other, theirs).is_some())
+            let theirs =
+                *others.get(base).filter(|_| !ours.contains_key(base) && !others.contains_key(token.word.as_str()))?;
+            // "display" isn't the opposite of a "play" somewhere else
+            let is_beside =
+                |step: isize| own.word(at.wrapping_add_signed(step)) == other.word(theirs.wrapping_add_signed(step));
+            let is_in_place = own.tokens.len().max(other.tokens.len()) <= SHORT_SOURCE || is_beside(-1) || is_beside(1);
+            (is_in_place && negator(own, at).is_some() == negator(other, theirs).is_some())
                 .then(|| (token.span.clone(), other.span(theirs..theirs + 1)))
         })
     };

@@ -11,6 +11,8 @@ use crate::{Span, Text};
 
 /// How many uses of a group on either side of a place are compared with it. Keeps the work linear.
 const REACH: usize = 16;
+/// By how much an opposite must fit a place better than any word that would explain it.
+const CLEAR: usize = 3;
 
 /// A use of a sense, with what surrounds it.
 struct Placed<'a> {
@@ -82,7 +84,7 @@ impl<'a> Side<'a> {
 fn likeness(pair: Pair<'_>, old: &Placed<'_>, new: &Placed<'_>) -> usize {
     let near = usize::from(pair.keep > Keep::Nothing && pair.is_near(old.tokens.start, new.tokens.start));
     if pair.is_translation() {
-        return 2 * near;
+        return CLEAR * near;
     }
     let shared = new.context.iter().filter(|stem| stem.is_some() && old.context.contains(stem)).count();
     let beside = old.context.iter().zip(&new.context).take(2).filter(|(old, new)| old.is_some() && old == new).count();
@@ -90,38 +92,43 @@ fn likeness(pair: Pair<'_>, old: &Placed<'_>, new: &Placed<'_>) -> usize {
 }
 
 /// The word of the original that `new` replaces with one of another side.
-fn replaced<'a>(
-    pair: Pair<'_>,
-    (original, text): (&'a Side<'a>, &Side<'_>),
-    new: &Placed<'_>,
-) -> Option<&'a Placed<'a>> {
+fn replaced<'a>(pair: Pair<'_>, original: &'a Side<'a>, text: &Side<'_>, new: &Placed<'_>) -> Option<&'a Placed<'a>> {
     let group = new.sense.group;
+    let is_kept = |one: &Placed<'_>| original.stems.contains(one.stem) && text.stems.contains(one.stem);
     let olds = original.around(group, pair.place_in_original(new.tokens.start));
-    let opposites = olds.iter().filter(|old| old.sense != new.sense && original.states(old));
-    let (fit, old) = opposites.map(|old| (likeness(pair, old, new), old)).max_by_key(|(fit, _)| *fit)?;
-    // another word may stand for either of them
+    let opposites = olds.iter().filter(|old| old.sense != new.sense && old.stem != new.stem && original.states(old));
+    let (fit, old) =
+        opposites.map(|old| (likeness(pair, old, new), old)).max_by_key(|(fit, old)| (!is_kept(old), *fit))?;
+    // another word may stand for either of them, unless both texts have that word
     let stands_for = |one: &Placed<'_>, other: &Placed<'_>| {
-        one.sense == other.sense || (one.is_denied && group.list == List::Opposites)
+        (one.sense == other.sense || (one.is_denied && group.list != List::Things))
+            && (one.stem == other.stem || !is_kept(one) || pair.keep == Keep::Nothing)
     };
     let sources = olds.iter().filter(|other| stands_for(other, new)).map(|other| likeness(pair, other, new));
     let keepers = text.around(group, new.tokens.start).iter().filter(|other| stands_for(other, old));
     let rival = sources.chain(keepers.map(|other| likeness(pair, old, other))).max();
-    let is_clear = match rival {
-        Some(rival) => fit >= rival + 3,
-        None if pair.is_translation() => fit > 0 && !are_cognates(old.word, new.word),
-        None => fit >= 2 && !original.stems.contains(new.stem) && !text.stems.contains(old.stem),
+    let least = match (group.list, pair.keep) {
+        (List::Thesaurus, keep) => CLEAR + usize::from(group == Group::TONE || keep == Keep::Nothing),
+        (_, Keep::Nothing) => 2 + usize::from(pair.is_excerpt()),
+        _ => 1,
     };
-    // one that has both senses, as "light" is bright and not heavy
-    let is_same_word = old.stem == new.stem;
-    (is_clear && !is_same_word).then_some(old)
+    let is_clear = match rival {
+        Some(rival) => fit >= rival + CLEAR.max(least),
+        None if pair.is_translation() => fit > 0 && !are_cognates(old.word, new.word),
+        None => fit >= least && !is_kept(new) && !is_kept(old),
+    };
+    let is_shared = |sense: Sense| pair.text.senses_at(new.tokens.start).any(|other| other == sense);
+    let mut meanings = pair.original.senses_at(old.tokens.start).filter(|sense| sense.group.list == List::Opposites);
+    (is_clear && !meanings.any(is_shared)).then_some(old)
 }
 
 /// Whether no source can stand behind a thing or a loaded word.
 fn is_invented(pair: Pair<'_>, known: &HashSet<Sense>, new: &Placed<'_>) -> bool {
     let Sense { group, side } = new.sense;
     let is_checked = match group.list {
-        List::Opposites => false,
-        List::Things => !new.sense.is_friendly(),
+        List::Opposites | List::Thesaurus => false,
+        // the lists can't know every dish that a translator spells out
+        List::Things => !new.sense.is_friendly() && (pair.keep == Keep::Nothing || !pair.is_translation()),
         // a draft or a reply may well call something else awful
         List::Loaded => {
             side == 0
@@ -145,7 +152,7 @@ pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
     let (mut all, mut seen) = (Vec::new(), HashSet::new());
     for new in text.groups.values().flatten().filter(|new| text.states(new) && !given.contains(new.stem)) {
         let span = pair.text.span(new.tokens.clone());
-        let old = (new.sense.group.list != List::Loaded).then(|| replaced(pair, (&original, &text), new)).flatten();
+        let old = (new.sense.group.list != List::Loaded).then(|| replaced(pair, &original, &text, new)).flatten();
         if let Some(old) = old {
             all.push(Change::Replaced(pair.original.span(old.tokens.clone()), span));
         } else if seen.insert(new.sense) && is_invented(pair, &known, new) {
@@ -162,7 +169,7 @@ pub(super) fn restates(own: &Text<'_>, not: usize, other: &Text<'_>) -> bool {
     let denied = own.senses().iter().filter(|one| (not + 1..not + 4).contains(&one.tokens.start));
     denied.filter(|one| one.sense.group.list == List::Opposites && negator(own, one.tokens.start) == Some(not)).any(
         |one| {
-            let opposite = Sense { side: usize::from(one.sense.side == 0), ..one.sense };
+            let opposite = one.sense.opposite();
             has(other, opposite) && !has(other, one.sense) && !has(own, opposite)
         },
     )
