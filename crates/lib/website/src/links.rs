@@ -7,7 +7,7 @@ use url::{Host, Url};
 
 use crate::Page;
 use crate::dom::Dom;
-use crate::words::{self, ABOUT, CONTACT, EVENTS, GALLERY, NEVER, NEVER_ALONE, NEWS, OFFER};
+use crate::words::{self, ABOUT, CONTACT, EVENTS, GALLERY, NEVER, NEVER_ALONE, NEWS, OFFER, PRICES};
 
 const LINKS_MAX: usize = 500;
 const PAGE_EXTENSIONS: &[&str] = &["", "html", "htm", "php", "asp", "aspx", "shtml", "jsp"];
@@ -156,7 +156,10 @@ pub fn worth_reading(pages: &[Page], tried: &[Url]) -> Vec<Link> {
         (false, is_own) => is_own && link.url.path().starts_with(&folder) && !is_translation(&link.url, &folder),
     });
     // a page that two links lead to has the better one's subject
-    links.sort_by_key(|link| (link.subject, link.url.path().trim_end_matches('/').matches('/').count()));
+    links.sort_by_cached_key(|link| {
+        let has_prices = words::has(&words::spaced(&format!("{} {}", link.text, file_name(&link.url))), PRICES);
+        (link.subject, !has_prices, link.url.path().trim_end_matches('/').matches('/').count())
+    });
     links.retain(|link| seen.insert(identity(&link.url)));
     let mut ranked: Vec<(usize, &Link)> = Vec::new();
     for group in links.chunk_by(|one, other| one.subject == other.subject) {

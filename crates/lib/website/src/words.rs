@@ -3,6 +3,8 @@
 //! An entry that ends in `*` also matches inside a longer word. `_` stands for a space.
 
 pub(crate) const OFFER: &str = include_str!("../words/offer.txt");
+/// The pages of an offer that are read first.
+pub(crate) const PRICES: &str = include_str!("../words/prices.txt");
 pub(crate) const ABOUT: &str = include_str!("../words/about.txt");
 pub(crate) const EVENTS: &str = include_str!("../words/events.txt");
 pub(crate) const CONTACT: &str = include_str!("../words/contact.txt");

@@ -50,13 +50,13 @@ fn menus_banners_and_forms_are_left_out_but_a_bakerys_cookies_are_not() {
 
 #[test]
 fn each_subject_gets_a_page_before_any_gets_another() {
-    let links = "/about /about/team /contact /menu /index.html /privacy /cart /?add-to-cart=7 /de/karte /photo.jpg /menu/#top \
+    let links = "/about /about/team /contact /rooms /menu /index.html /privacy /cart /?add-to-cart=7 /de/karte /photo.jpg /menu/#top \
         https://other.example/menu https://files.example/menu.pdf https://files.example/manual.pdf mailto:a@mill.example \
         http://mill.example/events";
     let html: String = links.split_whitespace().map(|link| format!("<a href='{link}'>x</a>")).collect();
     let chosen = links::worth_reading(&[page("/", &html)], &[url("/contact/")]);
     let paths: Vec<&str> = chosen.iter().map(|link| link.url.path()).collect();
-    assert_eq!(paths, ["/menu", "/menu.pdf", "/about", "/events", "/about/team"]);
+    assert_eq!(paths, ["/menu", "/menu.pdf", "/rooms", "/about", "/events", "/about/team"]);
 }
 
 #[test]
