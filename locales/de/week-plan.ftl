@@ -36,16 +36,10 @@ discarded-all =
        *[other] { $count } Entwürfe verworfen.
     }
 replaced = Entwurf ersetzt.
-versions =
-    { $count ->
-        [one] Fassung für { $count } Netzwerk
-       *[other] Fassungen für { $count } Netzwerke
-    }
 needs-writing = Das ist bisher nur ein Thema. Bearbeiten Sie es vor dem Einplanen.
 needs-review = Behalten oder bearbeiten Sie ihn, damit er mit eingeplant wird.
 passed = Die Zeit ist vorbei. Wählen Sie beim Bearbeiten eine andere.
 kind-fact = Fakten
-kind-audience = Zielgruppe
 kind-idea = Idee
 kind-campaign = Kampagne
 kind-article = Artikel
@@ -56,7 +50,6 @@ progress = Beitrag { $number } von { $total } wird geschrieben …
 writing = Wird geschrieben …
 queued = Wartet
 stop = Anhalten
-needs-model = Ein Modell kann diese Beiträge in Ihrem Ton schreiben.
 unwritten =
     { $count ->
         [one] { $count } Entwurf hat noch den Wortlaut seiner Quelle.
@@ -70,8 +63,8 @@ scheduled =
     }
 in-review =
     { $count ->
-        [one] { $count } Beitrag zur Freigabe gesendet.
-       *[other] { $count } Beiträge zur Freigabe gesendet.
+        [one] { $count } Beitrag zur Genehmigung gesendet.
+       *[other] { $count } Beiträge zur Genehmigung gesendet.
     }
 left =
     { $count ->
@@ -98,10 +91,22 @@ few-topics = Einige Plätze bleiben frei, weil neue Themen fehlen. Ergänzen Sie
 add-facts = Fakten ergänzen
 add-ideas = Ideen ergänzen
 learned = Was Sendoff gelernt hat
-nothing-learned = Noch nichts. Was Sie behalten, bearbeiten und verwerfen, prägt die nächsten Pläne.
-decisions = Bisher: { $kept } behalten, { $edited } bearbeitet, { $discarded } verworfen.
+decisions = Bisher: { $kept } unverändert behalten, { $edited } bearbeitet, { $discarded } verworfen.
 forget = Vergessen
 forget-all = Alles vergessen
 forgotten = Vergessen.
 step = Nächste Woche planen
 then = die nächste Woche mit Entwürfen planen
+versions =
+    { $count ->
+        [one] Fassung für { $networks }
+       *[other] Fassungen für { $networks }
+    }
+offer = Für jeden Tag ein Entwurf mit Bild, fertig zum Prüfen.
+kind-audience = Thema
+nothing-learned = Noch kein Muster. Was Sie behalten, bearbeiten und verwerfen, prägt die nächsten Pläne.
+refused =
+    { $count ->
+        [one] Der Text des Modells für { $count } Entwurf hat die Prüfung nicht bestanden. Es bleibt beim Wortlaut der Quelle.
+       *[other] Die Texte des Modells für { $count } Entwürfe haben die Prüfung nicht bestanden. Es bleibt beim Wortlaut der Quellen.
+    }

@@ -43,17 +43,10 @@ discarded-all =
        *[other] Discarded { $count } drafts.
     }
 replaced = Draft replaced.
-# $count (Number)
-versions =
-    { $count ->
-        [one] Version for { $count } network
-       *[other] Versions for { $count } networks
-    }
 needs-writing = This is only a topic so far. Edit it before you schedule it.
 needs-review = Keep or edit it to schedule it with the others.
 passed = Its time has passed. Edit it to choose another.
 kind-fact = Facts
-kind-audience = Audience
 kind-idea = Idea
 kind-campaign = Campaign
 kind-article = Article
@@ -65,7 +58,6 @@ progress = Writing post { $number } of { $total }…
 writing = Writing…
 queued = Waiting
 stop = Stop
-needs-model = A model can write these posts in your voice.
 # $count (Number)
 unwritten =
     { $count ->
@@ -111,11 +103,25 @@ few-topics = Some slots are still free, because there are no more new topics. Ad
 add-facts = Add facts
 add-ideas = Add ideas
 learned = What Sendoff has learned
-nothing-learned = Nothing yet. What you keep, edit and discard shapes the next plans.
 # $kept (Number), $edited (Number), $discarded (Number)
-decisions = So far: { $kept } kept, { $edited } edited, { $discarded } discarded.
+decisions = So far: { $kept } kept as written, { $edited } edited, { $discarded } discarded.
 forget = Forget
 forget-all = Forget all
 forgotten = Forgotten.
 step = Plan next week
 then = plan next week as drafts
+# $count (Number), $networks (String)
+versions =
+    { $count ->
+        [one] Version for { $networks }
+       *[other] Versions for { $networks }
+    }
+offer = Get a draft with a picture for each day, ready to review.
+kind-audience = Topic
+nothing-learned = No pattern yet. What you keep, edit and discard shapes the next plans.
+# $count (Number)
+refused =
+    { $count ->
+        [one] The model’s text for { $count } draft didn’t pass the checks, so it keeps its source’s words.
+       *[other] The model’s texts for { $count } drafts didn’t pass the checks, so they keep their sources’ words.
+    }

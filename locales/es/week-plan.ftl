@@ -36,16 +36,10 @@ discarded-all =
        *[other] Se descartaron { $count } borradores.
     }
 replaced = Borrador reemplazado.
-versions =
-    { $count ->
-        [one] Versión para { $count } red
-       *[other] Versiones para { $count } redes
-    }
 needs-writing = Por ahora es solo un tema. Edítalo antes de programarlo.
 needs-review = Consérvalo o edítalo para programarlo con los demás.
 passed = Su hora ya pasó. Edítalo para elegir otra.
-kind-fact = Datos
-kind-audience = Audiencia
+kind-fact = Datos clave
 kind-idea = Idea
 kind-campaign = Campaña
 kind-article = Artículo
@@ -56,7 +50,6 @@ progress = Escribiendo la publicación { $number } de { $total }…
 writing = Escribiendo…
 queued = En espera
 stop = Detener
-needs-model = Un modelo puede escribir estas publicaciones con tu voz.
 unwritten =
     { $count ->
         [one] { $count } borrador aún tiene el texto de su fuente.
@@ -98,10 +91,22 @@ few-topics = Quedan horarios libres porque no hay más temas nuevos. Añade dato
 add-facts = Añadir datos
 add-ideas = Añadir ideas
 learned = Lo que Sendoff ha aprendido
-nothing-learned = Nada todavía. Lo que conservas, editas y descartas influye en los próximos planes.
-decisions = Conservados: { $kept }. Editados: { $edited }. Descartados: { $discarded }.
+decisions = Conservados sin cambios: { $kept }. Editados: { $edited }. Descartados: { $discarded }.
 forget = Olvidar
 forget-all = Olvidar todo
 forgotten = Olvidado.
 step = Planificar la próxima semana
 then = planificar la próxima semana con borradores
+versions =
+    { $count ->
+        [one] Versión para { $networks }
+       *[other] Versiones para { $networks }
+    }
+offer = Obtén un borrador con imagen para cada día, listo para revisar.
+kind-audience = Tema
+nothing-learned = Aún no hay un patrón. Lo que conservas, editas y descartas influye en los próximos planes.
+refused =
+    { $count ->
+        [one] El texto del modelo para { $count } borrador no superó las comprobaciones, así que conserva el de su fuente.
+       *[other] Los textos del modelo para { $count } borradores no superaron las comprobaciones, así que conservan los de sus fuentes.
+    }

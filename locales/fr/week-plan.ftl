@@ -36,16 +36,10 @@ discarded-all =
        *[other] { $count } brouillons écartés.
     }
 replaced = Brouillon remplacé.
-versions =
-    { $count ->
-        [one] Version pour { $count } réseau
-       *[other] Versions pour { $count } réseaux
-    }
 needs-writing = Ce n’est encore qu’un sujet. Modifiez-le avant de le programmer.
 needs-review = Gardez-le ou modifiez-le pour le programmer avec les autres.
 passed = Son horaire est passé. Modifiez-le pour en choisir un autre.
 kind-fact = Faits
-kind-audience = Audience
 kind-idea = Idée
 kind-campaign = Campagne
 kind-article = Article
@@ -56,7 +50,6 @@ progress = Rédaction du post { $number } sur { $total }…
 writing = Rédaction…
 queued = En attente
 stop = Arrêter
-needs-model = Un modèle peut rédiger ces posts dans votre ton.
 unwritten =
     { $count ->
         [one] { $count } brouillon reprend encore les mots de sa source.
@@ -70,8 +63,8 @@ scheduled =
     }
 in-review =
     { $count ->
-        [one] { $count } post envoyé en validation.
-       *[other] { $count } posts envoyés en validation.
+        [one] { $count } post envoyé pour approbation.
+       *[other] { $count } posts envoyés pour approbation.
     }
 left =
     { $count ->
@@ -98,10 +91,22 @@ few-topics = Des créneaux restent libres, faute de nouveaux sujets. Ajoutez des
 add-facts = Ajouter des faits
 add-ideas = Ajouter des idées
 learned = Ce que Sendoff a appris
-nothing-learned = Rien pour l’instant. Ce que vous gardez, modifiez et écartez oriente les prochains plans.
-decisions = Gardés : { $kept }. Modifiés : { $edited }. Écartés : { $discarded }.
+decisions = Gardés tels quels : { $kept }. Modifiés : { $edited }. Écartés : { $discarded }.
 forget = Oublier
 forget-all = Tout oublier
 forgotten = Oublié.
 step = Planifier la semaine prochaine
 then = planifier la semaine prochaine en brouillons
+versions =
+    { $count ->
+        [one] Version pour { $networks }
+       *[other] Versions pour { $networks }
+    }
+offer = Obtenez un brouillon illustré pour chaque jour, prêt à relire.
+kind-audience = Thème
+nothing-learned = Pas encore de tendance. Ce que vous gardez, modifiez et écartez oriente les prochains plans.
+refused =
+    { $count ->
+        [one] Le texte du modèle pour { $count } brouillon n’a pas passé les contrôles. Il garde les mots de sa source.
+       *[other] Les textes du modèle pour { $count } brouillons n’ont pas passé les contrôles. Ils gardent les mots de leurs sources.
+    }

@@ -36,16 +36,10 @@ discarded-all =
        *[other] { $count } rascunhos descartados.
     }
 replaced = Rascunho substituído.
-versions =
-    { $count ->
-        [one] Versão para { $count } rede
-       *[other] Versões para { $count } redes
-    }
 needs-writing = Por enquanto é só um assunto. Edite antes de agendar.
 needs-review = Mantenha ou edite para agendá-lo com os outros.
 passed = O horário já passou. Edite para escolher outro.
 kind-fact = Fatos
-kind-audience = Público
 kind-idea = Ideia
 kind-campaign = Campanha
 kind-article = Artigo
@@ -56,7 +50,6 @@ progress = Escrevendo o post { $number } de { $total }…
 writing = Escrevendo…
 queued = Na espera
 stop = Parar
-needs-model = Um modelo pode escrever estes posts na sua voz.
 unwritten =
     { $count ->
         [one] { $count } rascunho ainda tem o texto da fonte.
@@ -98,10 +91,22 @@ few-topics = Alguns horários continuam livres por falta de assuntos novos. Adic
 add-facts = Adicionar fatos
 add-ideas = Adicionar ideias
 learned = O que o Sendoff aprendeu
-nothing-learned = Nada ainda. O que você mantém, edita e descarta molda os próximos planos.
-decisions = Mantidos: { $kept }. Editados: { $edited }. Descartados: { $discarded }.
+decisions = Mantidos sem mudanças: { $kept }. Editados: { $edited }. Descartados: { $discarded }.
 forget = Esquecer
 forget-all = Esquecer tudo
 forgotten = Esquecido.
 step = Planejar a próxima semana
 then = planejar a próxima semana com rascunhos
+versions =
+    { $count ->
+        [one] Versão para { $networks }
+       *[other] Versões para { $networks }
+    }
+offer = Receba um rascunho com imagem para cada dia, pronto para revisar.
+kind-audience = Tema
+nothing-learned = Ainda não há um padrão. O que você mantém, edita e descarta molda os próximos planos.
+refused =
+    { $count ->
+        [one] O texto do modelo para { $count } rascunho não passou nas verificações, então fica o da fonte.
+       *[other] Os textos do modelo para { $count } rascunhos não passaram nas verificações, então ficam os das fontes.
+    }

@@ -105,7 +105,9 @@ fn the_sample_has_a_planned_week_that_goes_to_approval() {
     window.find("//*[contains(@class, 'plan-lessons')]//li[contains(., 'moji')]");
     inspect(window, "week-plan");
     by_id(window, "forget-lessons").click();
-    window.see("Nothing yet.");
+    window.see("No pattern yet.");
     by_id(window, "plan-schedule-all").click();
     window.find("//*[@id='plan-outcome'][contains(., 'Sent 7 posts for approval.')]");
+    shows(window, ".scheduled-week img", 7);
+    inspect(window, "week-plan-done");
 }

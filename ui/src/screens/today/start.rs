@@ -12,6 +12,7 @@ use crate::frame::context::{use_frame, use_program};
 use crate::frame::team::use_team;
 use crate::platform;
 use crate::route::{Route, use_go};
+use crate::screens::week_plan::use_plan_week;
 
 const REMEMBERED: &str = "sendoff.checklist";
 const ENCRYPTION_OFFER: &str = "sendoff.encryption-offer";
@@ -46,7 +47,7 @@ pub struct ChecklistProps {
 #[component]
 pub fn Checklist(props: &ChecklistProps) -> Html {
     let (t, _, toaster) = use_frame();
-    let go = use_go();
+    let (go, plan_week) = (use_go(), use_plan_week());
     let program = use_program();
     let is_own = use_team().is_none() && !program.sample;
     let connected = use_query(ListAccounts {}).data.is_some_and(|list| !list.is_empty());
@@ -84,6 +85,12 @@ pub fn Checklist(props: &ChecklistProps) -> Html {
                     <To id="start-website" route={Route::Website} class="start-step start-website">
                         <span class="start-mark"><Glyph icon={Icon::Sparkle} /></span>
                         <span class="grow"><b>{ t.website.title() }</b><span class="sm muted start-text">{ t.website.offer() }</span></span>
+                        <Glyph icon={Icon::Right} />
+                    </To>
+                } else if !props.scheduled {
+                    <To id="start-plan" route={Route::WeekPlan} class="start-step start-website" onopen={plan_week.reform(|()| None)}>
+                        <span class="start-mark"><Glyph icon={Icon::Sparkle} /></span>
+                        <span class="grow"><b>{ t.assistant.plan_week() }</b><span class="sm muted start-text">{ t.week_plan.offer() }</span></span>
                         <Glyph icon={Icon::Right} />
                     </To>
                 }

@@ -8,7 +8,7 @@ use ui_state::screens::week_plan::{ANOTHER, DISCARD, EDIT, KEEP, REWRITE};
 use yew::prelude::*;
 
 use crate::components::facts::contradictions;
-use crate::components::{Glyph, Icon, IconButton, NetworkIcon, Picture, network_icons};
+use crate::components::{Glyph, Icon, IconButton, NetworkIcon, Picture, network_icons, networks};
 use crate::frame::context::use_frame;
 use crate::state::keys::{Cmd, Shortcut, caps};
 
@@ -76,6 +76,8 @@ pub fn Card(props: &Props) -> Html {
         Stage::Queued => Some(t.queued()),
         Stage::Ready => draft.edited.then(|| t.edited()),
     };
+    // an edit of the base text doesn't reach them, so they are then shown unfolded
+    let own: Vec<_> = draft.versions.iter().map(|version| version.network).collect();
     let versions = draft.versions.iter().map(|version| {
         html! {
             <>
@@ -137,7 +139,7 @@ pub fn Card(props: &Props) -> Html {
                     <p dir="auto">{ &topic.reason }</p>
                 </div>
                 if !draft.versions.is_empty() {
-                    <details class="sm planned-versions"><summary>{ t.versions(draft.versions.len()) }</summary><dl>{ for versions }</dl></details>
+                    <details class="sm planned-versions" open={draft.edited && !draft.kept}><summary>{ t.versions(own.len(), &networks(&own)) }</summary><dl>{ for versions }</dl></details>
                 }
             </div>
         </article>

@@ -1,18 +1,19 @@
 //! The plan without drafts: why there are none, and the one thing to do next.
 
-use contract::week_plan::Shortfall;
+use contract::week_plan::{PlannedDraftView, Shortfall};
+use ui_state::screens::week_plan::calendar::title as title_of;
 use yew::prelude::*;
 
-use crate::components::{Button, Empty, Icon, Look, To};
-use crate::frame::context::Offers;
-use crate::i18n::use_texts;
+use crate::components::{Button, Empty, Icon, Look, Picture, To};
+use crate::frame::context::{Offers, use_frame};
 use crate::route::Route;
 use crate::state::keys::Cmd;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub shortfall: Option<Shortfall>,
-    pub is_scheduled: bool,
+    /// The drafts that were just scheduled.
+    pub scheduled: Vec<PlannedDraftView>,
     pub may_edit: bool,
     /// Plans this week (0) or the one after it (1).
     pub onplan: Callback<i32>,
@@ -20,7 +21,7 @@ pub struct Props {
 
 #[component]
 pub fn NoDrafts(props: &Props) -> Html {
-    let texts = use_texts();
+    let (texts, clock, _) = use_frame();
     let t = texts.week_plan;
     let offers = use_context::<Offers>().unwrap_or_default();
     let show_queues = move |_: MouseEvent| {
@@ -28,7 +29,7 @@ pub fn NoDrafts(props: &Props) -> Html {
     };
     let plan = |weeks: i32| props.onplan.reform(move |_: MouseEvent| weeks);
     let (icon, title, text, actions) = match props.shortfall {
-        _ if props.is_scheduled => (
+        _ if !props.scheduled.is_empty() => (
             Icon::Check,
             t.done(),
             t.done_text(),
@@ -72,5 +73,21 @@ pub fn NoDrafts(props: &Props) -> Html {
             },
         ),
     };
-    html! { <Empty {icon} {title} {text}>if props.may_edit { <div class="row wrap">{ actions }</div> }</Empty> }
+    let week = props.scheduled.iter().map(|draft| {
+        html! {
+            <li>
+                <To route={Route::Post { post: draft.post }} class="card stack sm">
+                    if let Some(image) = &draft.image { <span class="scheduled-picture"><Picture media={image.media} alt="" /></span> }
+                    <time>{ clock.moment(draft.at) }</time>
+                    <bdi class="cut muted">{ title_of(draft) }</bdi>
+                </To>
+            </li>
+        }
+    });
+    html! {
+        <>
+            <Empty {icon} {title} {text}>if props.may_edit { <div class="row wrap">{ actions }</div> }</Empty>
+            if !props.scheduled.is_empty() { <ul class="scheduled-week">{ for week }</ul> }
+        </>
+    }
 }

@@ -70,9 +70,9 @@ pub fn PlanWeekButton(props: &ButtonProps) -> Html {
     use_commands(Vec::from_iter(keys.map(|cmd| Bound { cmd, run: run.clone(), title: None })));
     html! {
         if waiting > 0 && !props.on_ideas {
-            <To id="review-plan" route={Route::WeekPlan} class="btn plan-entry"><Glyph icon={Icon::Sparkle} /><span>{ texts.week_plan.review() }</span></To>
+            <To id="review-plan" route={Route::WeekPlan} class="btn plan-entry" title={texts.week_plan.review()}><Glyph icon={Icon::Sparkle} /><span>{ texts.week_plan.review() }</span></To>
         } else {
-            <Button id="plan-week" class="plan-entry" icon={Icon::Sparkle} {keys} onclick={run.reform(|_: MouseEvent| ())}><span>{ texts.assistant.plan_week() }</span></Button>
+            <Button id="plan-week" class="plan-entry" title={texts.assistant.plan_week()} icon={Icon::Sparkle} {keys} onclick={run.reform(|_: MouseEvent| ())}><span>{ texts.assistant.plan_week() }</span></Button>
         }
     }
 }

@@ -82,7 +82,7 @@ pub fn Review(props: &Props) -> Html {
     let (connect, connect_dialog) = use_connect(persona);
     let (planning, scheduling) = (use_action(), use_action());
     let shortfall = use_state_eq(|| None::<Shortfall>);
-    let scheduled = use_state_eq(|| None::<PlannedDraftsScheduled>);
+    let scheduled = use_state_eq(|| None::<(PlannedDraftsScheduled, Vec<PlannedDraftView>)>);
     // a position, so that the next draft takes over from one that is discarded or replaced
     let position = use_state_eq(|| 0_usize);
     let (replacing, redraw) = (use_mut_ref(BTreeSet::<PostId>::new), use_force_update());
@@ -186,19 +186,21 @@ pub fn Review(props: &Props) -> Html {
     };
     let schedule_all = {
         let (scheduling, scheduled, toaster) = (scheduling.clone(), scheduled.setter(), toaster.clone());
-        let seen: Vec<_> = drafts.iter().map(|draft| SeenDraft { post: draft.post, seen: draft.seen }).collect();
+        let data = data.clone();
         let close = panel.opened.map(|_| panel.close.clone()).unwrap_or_default();
         Callback::from(move |()| {
             let (scheduled, toaster) = (scheduled.clone(), toaster.clone());
             close.emit(());
-            scheduling.run(SchedulePlannedDrafts { drafts: seen.clone() }, move |done| {
+            let week: Vec<_> = data.drafts.iter().filter(|draft| draft.persona == persona).cloned().collect();
+            let drafts = week.iter().map(|draft| SeenDraft { post: draft.post, seen: draft.seen }).collect();
+            scheduling.run(SchedulePlannedDrafts { drafts }, move |done| {
                 toaster.done(summary(&done, texts), &done);
-                scheduled.set(Some(done));
+                scheduled.set(Some((done, week)));
             });
         })
     };
     // the focus comes back to the current draft when the editor closes, and moves on when its draft is gone
-    use_effect_with((current, panel.opened.is_some()), |(current, is_editing)| {
+    use_effect_with((current, panel.opened.is_some(), drafts.len()), |(current, is_editing, _)| {
         let is_adrift = platform::focused().is_none_or(|focused| {
             focused.matches("#screen, #screen-title, #week-plan, #planned-posts, .planner").unwrap_or(false)
         });
@@ -256,7 +258,7 @@ pub fn Review(props: &Props) -> Html {
     let sub = html! { if let Some((first, last)) = days { { format!("{} · {}", texts.time.days(first, last), t.drafts(drafts.len())) } } };
     // an undo brings the drafts back, and then the result no longer holds
     let is_listed = |post: &PostId| drafts.iter().any(|draft| draft.post == *post);
-    let result = scheduled.as_ref().filter(|done| !done.scheduled.iter().chain(&done.in_review).any(is_listed));
+    let result = scheduled.as_ref().filter(|(done, _)| !done.scheduled.iter().chain(&done.in_review).any(is_listed));
     let stopped = run.and_then(|run| run.stopped.as_ref()).filter(|error| is_failure(error) && unwritten > 0);
     let error = planning.error().or(scheduling.error()).or(stopped).filter(|_| !is_running);
     let cards = drafts.iter().map(|draft| {
@@ -275,13 +277,20 @@ pub fn Review(props: &Props) -> Html {
         true if has_account == Some(false) => html! { <NoAccount onconnect={connect} /> },
         true => html! {
             <>
-                <NoDrafts shortfall={*shortfall} is_scheduled={result.is_some()} {may_edit} onplan={plan.clone()} />
+                <NoDrafts shortfall={*shortfall} scheduled={result.map(|(_, week)| week.clone()).unwrap_or_default()} {may_edit} onplan={plan.clone()} />
                 <Lessons {persona} {may_edit} />
             </>
         },
         false => html! { <div id={GRID} class="planned-posts">{ cards }<Lessons {persona} {may_edit} /></div> },
     });
+    // the calendar has its button to this page in the same place, and a double click on that must sign nothing off
+    let onschedule = Callback::from(move |event: MouseEvent| {
+        if event.detail() < 2 {
+            schedule_all.emit(());
+        }
+    });
     let is_idle = !is_writing && !drafts.is_empty() && may_edit;
+    let was_refused = run.is_some_and(|run| run.stopped.is_none() && run.done > 0);
     let shows_setup = *offers_model && !*declined && unwritten > 0;
     let resume = match has_model {
         Some(true) => write.reform(|_: MouseEvent| ()),
@@ -295,20 +304,20 @@ pub fn Review(props: &Props) -> Html {
                     <To route={Route::Calendar} class="btn quiet plan-back"><Glyph icon={Icon::Calendar} />{ texts.frame.calendar() }</To>
                     if may_edit && !drafts.is_empty() {
                         <Menu id="plan-more" label={texts.inbox.more()} trigger={html! { <Glyph icon={Icon::More} /> }} items={more} class={classes!("btn", "quiet", "icon-only")} end=true />
-                        <Button id="plan-schedule-all" look={Look::Go} keys={Cmd::Own(&SCHEDULE_ALL)} disabled={is_writing} busy={scheduling.is_busy()} onclick={schedule_all.reform(|_: MouseEvent| ())}>{ t.schedule_all() }</Button>
+                        <Button id="plan-schedule-all" look={Look::Go} keys={Cmd::Own(&SCHEDULE_ALL)} disabled={is_writing} busy={scheduling.is_busy()} onclick={onschedule}>{ t.schedule_all() }</Button>
                     }
                 </Bar>
                 if is_writing { { progress(run, &stop, texts) } }
                 <div id="week-plan" class="week-plan" data-writing={is_writing.to_string()}>
                     if let Some(error) = error { { failure(error, texts) } }
-                    if let Some(done) = result { { outcome(done, &open, texts) } }
+                    if let Some((done, _)) = result { { outcome(done, &open, texts) } }
                     if shows_setup {
-                        <section class="card stack plan-model" aria-label={t.needs_model()}>
-                            <p><b>{ t.needs_model() }</b>{ " " }{ t.unwritten(unwritten) }</p>
+                        <section class="card stack plan-model" aria-label={t.write_them()} data-own-keys="">
+                            <p class="sm muted">{ t.unwritten(unwritten) }</p>
                             <ModelSetup {onready} onskip={declined.setter().to_callback().reform(|()| true)} />
                         </section>
                     } else if is_idle && unwritten > 0 {
-                        <Notice actions={html! { <Button id="plan-write" icon={Icon::Sparkle} onclick={resume}>{ t.write_them() }</Button> }}>{ t.unwritten(unwritten) }</Notice>
+                        <Notice actions={html! { <Button id="plan-write" icon={Icon::Sparkle} onclick={resume}>{ t.write_them() }</Button> }}>{ if was_refused { t.refused(unwritten) } else { t.unwritten(unwritten) } }</Notice>
                     }
                     if let Some(shortfall) = shortfall.filter(|_| is_idle) {
                         <Notice>{ if shortfall == Shortfall::NoTopics { t.few_topics() } else { t.no_more_slots() } }</Notice>

@@ -32,7 +32,7 @@ const ARTICLES: [(i64, Both, Both); 4] = [
     (-19, ["Which grinder should you buy?", "Welche Mühle passt zu dir?"], ["grinders", "muehlen"]),
     (-9, ["How decaf is made", "So wird Kaffee entkoffeiniert"], ["decaf", "entkoffeiniert"]),
     (-5, ["Where your money goes", "Wohin dein Geld geht"], ["prices", "preise"]),
-    (7, ["A visit to Guji", "Zu Besuch in Guji"], ["guji", "guji"]),
+    (13, ["A visit to Guji", "Zu Besuch in Guji"], ["guji", "guji"]),
 ];
 
 #[rustfmt::skip]
@@ -92,7 +92,7 @@ impl Builder {
         let name = rule.name.clone();
         let rule = self.add_rule(1, &rule, plus(at, -DAY_S))?;
         let (run, post) =
-            (self.start(rule, name, String::new(), at)?, Post { day: 10, label: None, ..CLASSIC }.at(10, 0));
+            (self.start(rule, name, String::new(), at)?, Post { day: 10, label: None, ..CLASSIC }.at(17, 0));
         let effect = Effect::Draft { draft: self.draft(&post), source: Some(source), doubt: false };
         self.make_post((rule, run), &post, effect, at)
     }
