@@ -14,7 +14,7 @@ use crate::personas::add_persona;
 use crate::privacy::holding;
 use crate::teams::{PATIENCE, bakery};
 
-const MENU: &str = "# Seeded rye\nDense and moist, with sunflower and pumpkin seeds. It costs £5.20.\n\n\
+const MENU: &str = "# Seeded rye\nOur seeded rye costs £5.20. It is dense and moist, with sunflower and pumpkin seeds.\n\n\
     # Cardamom bun\nKnotted by hand each morning from a buttery dough.\n\n\
     # Quince tart\nAlmond pastry under slices of poached fruit.\n\n\
     # Garden terrace\nTwenty seats stand beneath an old walnut tree.\n\n\

@@ -1,6 +1,6 @@
-use domain::Mutation;
 use domain::id::PostId;
 use domain::job::Outcome;
+use domain::{Mutation, Reject};
 use jiff::Timestamp;
 use sea_orm::{ConnectionTrait, QueryResult, Value};
 use uuid::Uuid;
@@ -135,6 +135,9 @@ pub(super) async fn refuse(
     let by_program = pending.mutation().is_ok_and(|mutation| mutation.is_by_program());
     #[cfg(feature = "planted")]
     let by_program = by_program || domain::planted::is(domain::planted::Planted::RefusedIsDropped);
+    // a teammate has added the same files, such as the cards of the same planned week
+    let is_there = pending.name == "import_media" && matches!(serde_json::from_str(reject), Ok(Reject::Exists));
+    let by_program = by_program || is_there;
     let id = pending.mid.to_string();
     if by_program {
         tracing::warn!(step = pending.name, refusal = reject, "the server refused what the program did by itself");

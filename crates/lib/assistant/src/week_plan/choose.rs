@@ -116,7 +116,7 @@ fn open(candidates: Vec<Candidate>, lessons: &[Lesson], language: &str) -> Vec<O
     let scored = candidates.into_iter().map(|candidate| {
         let Topic { kind, source, .. } = &candidate.topic;
         let learned = |lesson: Lesson, points: i32| if lessons.contains(&lesson) { points } else { 0 };
-        let learned = learned(Lesson::MoreOf { kind: *kind }, 25) + learned(Lesson::LessOf { kind: *kind }, -70);
+        let learned = learned(Lesson::MoreOf { kind: *kind }, 25) + learned(Lesson::LessOf { kind: *kind }, -100);
         let (words, score) = (Words::of(&source.title, &source.text, language), weights(*kind).0 + learned);
         Open { score: score + candidate.quality, candidate, words }
     });
@@ -187,24 +187,28 @@ pub fn choose(
     chosen
 }
 
-/// For each text, the fact that is most clearly about the same thing. No fact is named twice.
+/// For each text, the fact that is most clearly about the same thing. No fact is named twice: the closest text gets it.
 pub fn related(texts: &[&str], candidates: &[Candidate], language: &str) -> Vec<Option<usize>> {
-    if texts.is_empty() {
-        return Vec::new();
+    let wanted: Vec<Keywords> = texts.iter().map(|text| keywords(text, language)).collect();
+    let mut pairs = Vec::new();
+    let facts = candidates.iter().enumerate().filter(|(_, one)| !texts.is_empty() && one.topic.kind == TopicKind::Fact);
+    for (fact, Candidate { topic, .. }) in facts {
+        let title = keywords(&topic.source.title, language);
+        for (text, wanted) in wanted.iter().enumerate() {
+            let common = shared(wanted, &title);
+            if common > 0 && common == wanted.len().min(title.len()) {
+                pairs.push((wanted.len() + title.len() - 2 * common, fact, text));
+            }
+        }
     }
-    let facts = candidates.iter().enumerate().filter(|(_, one)| one.topic.kind == TopicKind::Fact);
-    let words = |source: &domain::assist::Source| Words::of(&source.title, &source.text, language);
-    let mut facts: BTreeMap<usize, Words> = facts.map(|(at, one)| (at, words(&one.topic.source))).collect();
-    let find = |text: &&str| {
-        let wanted = keywords(text, language);
-        let closeness = |(at, Words { title, all }): (&usize, &Words)| {
-            let (in_title, common) = (shared(&wanted, title), shared(&wanted, all));
-            let is_related = common > 0 && (common == wanted.len() || (in_title > 0 && 2 * in_title >= title.len()));
-            is_related.then_some((100 * in_title / title.len().max(1), common, std::cmp::Reverse(*at)))
-        };
-        let (.., std::cmp::Reverse(at)) = facts.iter().filter_map(closeness).max()?;
-        facts.remove(&at);
-        Some(at)
-    };
-    texts.iter().map(find).collect()
+    pairs.sort_unstable();
+    let mut found = vec![None; texts.len()];
+    for (_, fact, text) in pairs {
+        if !found.contains(&Some(fact))
+            && let Some(free @ None) = found.get_mut(text)
+        {
+            *free = Some(fact);
+        }
+    }
+    found
 }

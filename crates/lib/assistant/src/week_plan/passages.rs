@@ -54,7 +54,7 @@ pub fn from_facts(excerpts: &[Excerpt<'_>], language: &str, day: Date) -> Vec<Ca
         }
         let sample = section.iter().step_by(if is_long { step } else { 1 });
         let lines: Vec<Line<'_>> = sample
-            .filter(|excerpt| !is_repeated(excerpt.text) && !is_unfit_text(excerpt.text))
+            .filter(|excerpt| !is_repeated(excerpt.text) && !is_unfit_text(excerpt.text, excerpt.name.is_some()))
             .map(|excerpt| Line::new(excerpt, language, day))
             .collect();
         candidates.extend(of_section(&lines, language, day));
@@ -120,9 +120,20 @@ fn lead(text: &str, language: &str) -> String {
     label.unwrap_or(sentence).trim_end_matches('.').to_owned()
 }
 
+/// A table's row without the title's cell: its sentences, and then its other cells on one line.
+fn readable(text: &str, title: &str) -> String {
+    if !text.contains(" | ") {
+        return text.to_owned();
+    }
+    let cells = text.split(" | ").map(str::trim).filter(|cell| !cell.is_empty() && *cell != title);
+    let (sentences, values): (Vec<_>, Vec<_>) =
+        cells.partition(|cell| cell.ends_with(['.', '!', '?']) && cell.split_whitespace().count() > 3);
+    format!("{}\n{}", sentences.join(" "), values.join(" · ")).trim().to_owned()
+}
+
 fn candidate(title: &str, lines: &[Line<'_>], last: Option<Date>, language: &str, day: Date) -> Option<Candidate> {
     let excerpt = lines.first()?.excerpt;
-    let texts = lines.iter().map(|line| line.current.as_str()).filter(|text| !text.is_empty());
+    let texts = lines.iter().map(|line| readable(&line.current, title)).filter(|text| !text.is_empty());
     let text: String = texts.collect::<Vec<_>>().join("\n").chars().take(Topic::TEXT_MAX).collect();
     let titles = format!("{}\n{}\n{title}", excerpt.title, excerpt.heading);
     let last = last.into_iter().chain(last_day(excerpt.heading, language, excerpt.stored)).min();
@@ -131,7 +142,7 @@ fn candidate(title: &str, lines: &[Line<'_>], last: Option<Date>, language: &str
     }
     let details = keywords(&text, language).difference(&keywords(title, language)).count();
     let has_price = meaning::values(&text, Some(language)).iter().any(|fact| fact.value.kind() == meaning::Kind::Money);
-    let is_hours = lines.iter().all(|line| line.excerpt.is_hours);
+    let is_hours = lines.iter().all(|line| line.excerpt.is_hours) || (excerpt.is_hours && last.is_none());
     let quality = match details {
         _ if is_hours => -20,
         0..=2 if !has_price && excerpt.name.is_none() && last.is_none() => return None,

@@ -78,7 +78,7 @@ pub fn card(topic: &Topic, headline: &str, language: &str) -> Slide {
         (20..=SENTENCE_MAX).contains(&sentence.chars().count())
             && sentence.ends_with(['.', '!'])
             && !sentence.contains(['|', '\n'])
-            && !sentence.starts_with(headline.trim_end_matches('…'))
+            && (!sentence.starts_with(headline.trim_end_matches('…')) || sentence.len() > 3 * headline.len())
     };
     let sentence = sentences.first().and_then(|span| text.get(span.clone())).filter(describes);
     let (template, fields) = match (only(Kind::Date), only(Kind::Money)) {

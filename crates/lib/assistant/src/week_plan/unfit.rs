@@ -30,13 +30,13 @@ pub(super) fn is_unfit_title(title: &str) -> bool {
     Phrases::of(title).has(TITLES)
 }
 
-pub(super) fn is_unfit_text(text: &str) -> bool {
+/// An item of a price list may be short, and may have a number that looks like a postcode.
+pub(super) fn is_unfit_text(text: &str, is_item: bool) -> bool {
     let phrases = Phrases::of(text);
     text.contains('©')
         || phrases.has(NOTICES)
         || (phrases.has("cookie*") && phrases.has(ABOUT_COOKIES))
-        || is_button(text)
-        || is_contact_line(text)
+        || (!is_item && (is_button(text) || is_contact_line(text)))
 }
 
 /// Such as "See the menu".
@@ -49,7 +49,11 @@ fn is_button(text: &str) -> bool {
 /// A postal address, a phone number or an email address, without a sentence around it.
 fn is_contact_line(text: &str) -> bool {
     let digits = |word: &str| word.chars().filter(char::is_ascii_digit).count();
-    let is_postcode = |word: &str| digits(word) == 5 && word.trim_end_matches(',').len() == 5;
+    // 79999, or the second half of SM1 4QB
+    let is_postcode = |word: &str| match word.trim_end_matches(',').as_bytes() {
+        [first, second, third] => first.is_ascii_digit() && second.is_ascii_uppercase() && third.is_ascii_uppercase(),
+        code => code.len() == 5 && code.iter().all(u8::is_ascii_digit),
+    };
     let has_phone_number = text.split(|letter: char| !letter.is_ascii_digit() && !" ()+/-".contains(letter));
     let has_contact = has_phone_number.map(digits).any(|count| count >= 9)
         || text.split_whitespace().any(|word| is_postcode(word) || (word.contains('@') && word.contains('.')));

@@ -1,5 +1,5 @@
 use assistant::week_plan::{
-    Candidate, Decision, Excerpt, Photo, Photos, Recent, card, choose, from_facts, last_day, learn, shortened,
+    Candidate, Decision, Excerpt, Photo, Photos, Recent, card, choose, from_facts, last_day, learn, related, shortened,
 };
 use domain::assist::Source;
 use domain::document::plan_memory::{Lesson, PlanMemory};
@@ -43,6 +43,7 @@ fn notices_legal_text_and_footers_are_no_topics() {
         excerpt("Cookies", "Our oat cookies are baked with brown butter and dark chocolate."),
         excerpt("Cookies", "Order now"),
         excerpt("Cookies", "12 Mill Lane, Leeds · 0113 496 0000"),
+        excerpt("Cookies", "The Mill, 12 Mill Lane, Leeds LS1 4AB"),
         excerpt("Cookies", "© 2027 Mill Lane Ltd"),
         excerpt("Your choices", "This website stores cookies to measure visits and remember your basket."),
         excerpt("Terms of sale", "Goods remain our property until payment arrives in full."),
@@ -89,7 +90,10 @@ fn each_item_of_a_list_is_a_topic_with_only_its_own_words() {
     ];
     let found = from_facts(&excerpts, "en", TODAY);
     assert_eq!(titles(&excerpts, "en"), ["Leek soup", "Lentil soup", "Jazz brunch"]);
-    assert_eq!((found[1].topic.source.text.as_str(), found[2].last), (excerpts[2].text, Some(date(2027, 5, 23))));
+    assert_eq!(
+        (found[1].topic.source.text.as_str(), found[2].last),
+        ("with cumin, lemon and flatbread · £7", Some(date(2027, 5, 23)))
+    );
 }
 
 fn facts() -> Vec<Candidate> {
@@ -138,6 +142,12 @@ fn a_kind_that_is_discarded_comes_last() {
     let candidates = || [facts(), vec![Candidate::new(topic(TopicKind::Trend, "Oat milk", ""))]].concat();
     assert_eq!(week(candidates(), &[], &[], 5)[0], "Oat milk");
     assert_eq!(week(candidates(), &[], &[Lesson::LessOf { kind: TopicKind::Trend }], 5)[4], "Oat milk");
+}
+
+#[test]
+fn an_audiences_topic_leads_to_the_fact_that_is_named_after_it() {
+    let candidates = [fact("Bread by bike", "Every Friday."), fact("No wasted bread", "Pastries go to the larder.")];
+    assert_eq!(related(&["Bread", "Bread by bike", "Pastries"], &candidates, "en"), [Some(1), Some(0), None]);
 }
 
 #[test]

@@ -1,23 +1,26 @@
 //! `draft_week`: first a draft for each slot, which takes no model, and then the model's texts one by one.
 
+use std::collections::VecDeque;
 use std::ops::Range;
 
 use contract::ApiError;
 use contract::models::ModelFault;
-use contract::week_plan::{DraftWeek, Shortfall, WeekDrafted};
-use domain::id::{AccountId, PersonaId, PostId};
+use contract::week_plan::{DraftWeek, Shortfall, Topic, WeekDrafted};
+use domain::id::{AccountId, MediaId, PersonaId, PostId};
 use domain::job::plus;
 use domain::mutation::Since;
 use domain::{Mutation, Reject};
 use engine_core::dispatch::{Call, handler};
 use jiff::Timestamp;
+use tokio::sync::Mutex;
 
 use super::runs::{Cancellation, Progress, Run};
+use super::slots::Slot;
 use super::stored::{self, Entry};
 use super::{DAY_S, Planner, persona_of, proposal, slots};
 use crate::ai::State;
 use crate::ai::model::Model;
-use crate::ai::writer::Written;
+use crate::ai::writer::{Writer, Written};
 
 #[handler]
 async fn draft_week(call: &Call, command: DraftWeek) -> Result<WeekDrafted, ApiError> {
@@ -41,6 +44,12 @@ async fn draft_week(call: &Call, command: DraftWeek) -> Result<WeekDrafted, ApiE
     result.stopped = drafting.write(&mut result.written).await.err();
     progress.report(|progress| progress.stopped.clone_from(&result.stopped));
     Ok(result)
+}
+
+struct Pending {
+    slot: Slot,
+    topic: Topic,
+    photo: Option<MediaId>,
 }
 
 struct Drafting<'a> {
@@ -67,18 +76,38 @@ impl Drafting<'_> {
         }
         let topics = planner.choose(slots.iter().map(|slot| slot.when.local).collect(), candidates).await?;
         let shortfall = topics.contains(&None).then_some(Shortfall::NoTopics);
-        let (writer, mut added) = (planner.writer().await?, Vec::new());
+        let (writer, mut queue) = (planner.writer().await?, VecDeque::new());
         for (slot, topic) in slots.into_iter().zip(topics) {
-            let Some(topic) = topic.filter(|_| !self.cancellation.is_cancelled()) else { continue };
+            queue.extend(topic.map(|topic| Pending { photo: planner.take_photo(&topic), slot, topic }));
+        }
+        // drawing cards takes most of the time, and two can be drawn at once
+        let queue = Mutex::new(queue);
+        let (one, other) = tokio::join!(self.add(&planner, &writer, &queue), self.add(&planner, &writer, &queue));
+        let mut added = [one?, other?].concat();
+        added.sort_unstable();
+        Ok((added.into_iter().map(|(_, post)| post).collect(), shortfall))
+    }
+
+    /// Stores drafts until the queue is empty, and returns them with their times.
+    #[boxed::boxed]
+    async fn add(
+        &self,
+        planner: &Planner,
+        writer: &Writer,
+        queue: &Mutex<VecDeque<Pending>>,
+    ) -> Result<Vec<(Timestamp, PostId)>, ApiError> {
+        let (engine, mut added) = (&*self.call.engine, Vec::new());
+        while !self.cancellation.is_cancelled() {
+            let Some(Pending { slot, topic, photo }) = queue.lock().await.pop_front() else { break };
             let post = stored::next_id(engine, self.persona, slot.at).await?;
             let written = writer.plain(&topic);
-            let drafted = planner.draft(topic, written, &slot.accounts).await?;
+            let drafted = planner.draft(topic, written, photo, &slot.accounts).await?;
             if stored::add(engine, post, slot.when, drafted).await? {
-                added.push(post);
+                added.push((slot.at, post));
                 self.progress.report(|_| ());
             }
         }
-        Ok((added, shortfall))
+        Ok(added)
     }
 
     /// Has the model write each unwritten draft, the soonest first, and counts those that it wrote.

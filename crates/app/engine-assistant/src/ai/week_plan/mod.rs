@@ -19,7 +19,7 @@ use domain::document::audience::Audience;
 use domain::document::campaign::Campaign;
 use domain::document::planned_draft::{PictureKind, Proposal};
 use domain::document::website::Website;
-use domain::id::{AccountId, PersonaId};
+use domain::id::{AccountId, MediaId, PersonaId};
 use domain::job::plus;
 use domain::network::options::{self, OptionProblem};
 use domain::post::{Content, Draft, Post, Target};
@@ -129,9 +129,10 @@ impl Planner {
     /// A whole draft about a topic, with its picture. With `only`, it goes to no other accounts.
     #[boxed::boxed]
     async fn draft(
-        &mut self,
+        &self,
         mut topic: Topic,
         mut written: Written,
+        photo: Option<MediaId>,
         only: &[AccountId],
     ) -> Result<(Draft, Proposal), ApiError> {
         if written.text.trim().is_empty() {
@@ -150,7 +151,7 @@ impl Planner {
         }
         tag_for_campaign(engine, None, &mut draft).await?;
         self.set_text(&mut draft, &written);
-        let picture = self.add_picture(&mut draft, &topic, &written.headline).await;
+        let picture = self.add_picture(&mut draft, &topic, photo, &written.headline).await;
         let proposal = proposal(&draft, topic, written, picture);
         Ok((draft, proposal))
     }
@@ -223,7 +224,8 @@ pub async fn draft_about(
     if is_given && written.text.is_empty() {
         return Ok(None);
     }
-    Ok(Some(planner.draft(topic, written, &[]).await?.0))
+    let photo = planner.take_photo(&topic);
+    Ok(Some(planner.draft(topic, written, photo, &[]).await?.0))
 }
 
 /// The persona that was named, or that the call is for, or the only one.

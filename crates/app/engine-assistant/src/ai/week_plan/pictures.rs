@@ -90,15 +90,23 @@ impl Planner {
         }
     }
 
+    /// The library's photo for this topic, which no later topic gets.
+    pub(super) fn take_photo(&mut self, topic: &Topic) -> Option<MediaId> {
+        let photo = self.library.0.best(&topic.source).filter(|_| !self.avoids(PictureKind::Photo))?;
+        self.library.0.remove(photo);
+        Some(photo)
+    }
+
     /// A picture that can't be made costs the post its picture, not the week its plan.
     #[boxed::boxed]
     pub(super) async fn add_picture(
-        &mut self,
+        &self,
         draft: &mut Draft,
         topic: &Topic,
+        photo: Option<MediaId>,
         headline: &str,
     ) -> Option<PictureKind> {
-        match Box::pin(self.add_photo(draft, topic)).await {
+        match Box::pin(self.add_photo(draft, topic, photo)).await {
             Ok(true) => return Some(PictureKind::Photo),
             Ok(false) => {}
             Err(error) => tracing::warn!(code = ?error.code, "a photo could not be added to a planned draft"),
@@ -115,15 +123,14 @@ impl Planner {
         Some(PictureKind::Card)
     }
 
-    async fn add_photo(&mut self, draft: &mut Draft, topic: &Topic) -> Result<bool, ApiError> {
+    /// An idea's own photo comes before `fitting`.
+    async fn add_photo(&self, draft: &mut Draft, topic: &Topic, fitting: Option<MediaId>) -> Result<bool, ApiError> {
         let engine = &*self.call.engine;
         let of_idea = match topic.idea {
             Some(idea) => engine.document::<IdeaPhoto>(IdeaPhoto::id(idea)).await?.and_then(|photo| photo.text.media),
             None => None,
         };
-        let fitting = self.library.0.best(&topic.source).filter(|_| !self.avoids(PictureKind::Photo));
         let Some(id) = of_idea.or(fitting) else { return Ok(false) };
-        self.library.0.remove(id);
         let Some(photo) = engine.store.media(&[id]).await.map_err(|error| storage(&error))?.pop() else {
             return Ok(false);
         };

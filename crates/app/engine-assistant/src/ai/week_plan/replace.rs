@@ -72,6 +72,7 @@ impl Planner {
     ) -> Result<(Draft, Proposal), ApiError> {
         let topic = self.topics(vec![entry.time.local]).await?.pop().flatten().ok_or(PlanProblem::NoOtherTopic)?;
         let written = cancellation.run(Box::pin(self.write_or_quote(&topic, entry.time.local.date()))).await?;
-        self.draft(topic, written, &[]).await
+        let photo = self.take_photo(&topic);
+        self.draft(topic, written, photo, &[]).await
     }
 }
