@@ -36,6 +36,7 @@ pub struct Excerpt<'a> {
 
 /// The topics that are still current on `day`, in the facts' order and without reasons.
 pub fn from_facts(excerpts: &[Excerpt<'_>], language: &str, day: Date) -> Vec<Candidate> {
+    let excerpts = &under_their_names(excerpts);
     let mut facts_with = BTreeMap::<&str, BTreeSet<&str>>::new();
     for excerpt in excerpts {
         facts_with.entry(excerpt.text).or_default().insert(excerpt.title);
@@ -60,6 +61,16 @@ pub fn from_facts(excerpts: &[Excerpt<'_>], language: &str, day: Date) -> Vec<Ca
         candidates.extend(of_section(&lines, language, day));
     }
     candidates
+}
+
+/// A price below a heading is read as an item of that name. It belongs with the heading's other lines, which may have its date.
+fn under_their_names<'a>(excerpts: &[Excerpt<'a>]) -> Vec<Excerpt<'a>> {
+    let place = |(at, excerpt): (usize, &Excerpt<'a>)| {
+        let mut neighbours = [at.wrapping_sub(1), at + 1].into_iter().filter_map(|at| excerpts.get(at));
+        let named = neighbours.find(|other| Some(other.heading) == excerpt.name && other.title == excerpt.title);
+        Excerpt { heading: named.unwrap_or(excerpt).heading, ..*excerpt }
+    };
+    excerpts.iter().enumerate().map(place).collect()
 }
 
 struct Line<'a> {
@@ -122,10 +133,11 @@ fn lead(text: &str, language: &str) -> String {
 
 /// A table's row without the title's cell: its sentences, and then its other cells on one line.
 fn readable(text: &str, title: &str) -> String {
-    if !text.contains(" | ") {
-        return text.to_owned();
+    let text = text.replace(" | ", " · ");
+    if !text.contains(" · ") {
+        return text;
     }
-    let cells = text.split(" | ").map(str::trim).filter(|cell| !cell.is_empty() && *cell != title);
+    let cells = text.split(" · ").map(str::trim).filter(|cell| !cell.is_empty() && *cell != title);
     let (sentences, values): (Vec<_>, Vec<_>) =
         cells.partition(|cell| cell.ends_with(['.', '!', '?']) && cell.split_whitespace().count() > 3);
     format!("{}\n{}", sentences.join(" "), values.join(" · ")).trim().to_owned()
@@ -140,12 +152,13 @@ fn candidate(title: &str, lines: &[Line<'_>], last: Option<Date>, language: &str
     if last.is_some_and(|last| last < day) || is_out_of_season(&titles, &text, language, day) {
         return None;
     }
-    let details = keywords(&text, language).difference(&keywords(title, language)).count();
-    let has_price = meaning::values(&text, Some(language)).iter().any(|fact| fact.value.kind() == meaning::Kind::Money);
+    let values = meaning::values(&text, Some(language));
+    let has_price = values.iter().any(|fact| fact.value.kind() == meaning::Kind::Money);
+    let details = keywords(&text, language).difference(&keywords(title, language)).count() + values.len().min(1);
     let is_hours = lines.iter().all(|line| line.excerpt.is_hours) || (excerpt.is_hours && last.is_none());
     let quality = match details {
         _ if is_hours => -20,
-        0..=2 if !has_price && excerpt.name.is_none() && last.is_none() => return None,
+        0..=2 if values.is_empty() && excerpt.name.is_none() && last.is_none() => return None,
         0..=2 => -12,
         3..=5 => 0,
         _ => 8,

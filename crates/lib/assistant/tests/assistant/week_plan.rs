@@ -63,6 +63,7 @@ fn past_events_and_expired_offers_are_no_topics() {
     let excerpts = [
         excerpt("Spring fair", "Meet local growers, taste honey and bring the children."),
         excerpt("Spring fair", "Saturday 17 April, 10am"),
+        Excerpt { name: Some("Spring fair"), ..excerpt("Events", "Spring fair · £5 per person") },
         excerpt("Summer fair", "Meet local potters, watch the kiln and bring the children."),
         excerpt("Summer fair", "Saturday 19 June, 10am"),
         excerpt("Quiz night", "Teams of four compete for a hamper on Friday 19 June."),
