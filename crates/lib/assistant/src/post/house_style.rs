@@ -75,7 +75,7 @@ fn hashtags_of(post: &str) -> impl Iterator<Item = &str> {
 /// "Cardamom bun" becomes `#CardamomBun`. A phrase, such as "About us", is no hashtag.
 fn as_hashtag(name: &str) -> Option<String> {
     let parts: Vec<&str> = name.split_whitespace().collect();
-    let is_name = (1..=2).contains(&parts.len()) && meaning::keywords(name, None).len() == parts.len();
+    let is_name = (1..=3).contains(&parts.len()) && meaning::keywords(name, None).len() == parts.len();
     let capitalised = parts.iter().flat_map(|part| {
         let mut letters = part.chars();
         letters.next().into_iter().flat_map(char::to_uppercase).chain(letters)

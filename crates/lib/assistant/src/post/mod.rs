@@ -48,8 +48,10 @@ impl<'a> Assignment<'a> {
     /// `persona` is a draft's brief without material. `rules` are those of every account that gets the post.
     pub fn new(persona: &Brief, style: &'a HouseStyle, rules: Vec<NetworkRules<'a>>, topic: &'a Topic) -> Self {
         let mut brief = persona.clone();
-        brief.source =
-            Source { title: cleaned(&topic.source.title), text: cleaned(&topic.source.text), link: String::new() };
+        let Source { title, text, .. } = &topic.source;
+        // an item of a price list begins with its name
+        let text = text.strip_prefix(&format!("{title} | ")).unwrap_or(text);
+        brief.source = Source { title: cleaned(title), text: cleaned(text), link: String::new() };
         brief.language = brief.language.or_else(|| (brief.detect_language)(&brief.source.text));
         let source = Words::of(&format!("{}\n{}", brief.source.title, brief.source.text));
         brief.style.voice.banned.extend(style.avoid.iter().filter(|word| !source.contains(word)).cloned());
@@ -136,7 +138,12 @@ impl<'a> Assignment<'a> {
 
 /// Without hidden characters, marks of headings and tables, closing links and hashtags, or lines that give a model orders.
 fn cleaned(text: &str) -> String {
-    let text = visible(text).replace(" | ", " · ");
+    let cell = |cell: &str| match cell.strip_suffix(" | ") {
+        Some(before) if before.ends_with(['.', ',', ':', '!', '?']) => format!("{before} "),
+        Some(before) => format!("{before} · "),
+        None => cell.to_owned(),
+    };
+    let text: String = visible(text).split_inclusive(" | ").map(cell).collect();
     let gives_orders = |line: &str| ORDERS.iter().any(|order| line.to_lowercase().contains(order));
     let lines = text.lines().map(|line| line.trim().trim_start_matches("# "));
     let lines: Vec<&str> = lines.filter(|line| !line.is_empty() && !gives_orders(line)).collect();

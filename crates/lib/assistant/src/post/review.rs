@@ -33,6 +33,7 @@ impl Assignment<'_> {
         }
         let text = sentences::fitted(&text, |text| self.is_short_enough(text));
         problems.extend(self.lost_date(&text));
+        problems.extend((problems.is_empty() && self.is_unrelated(&text)).then_some(Problem::OffTopic));
         let repeated = others.iter().find(|other| is_near_copy(&text, split_tail(other).0));
         problems.extend(repeated.map(|other| Problem::TooSimilar { to: cut(other, 50) }));
         if problems.is_empty() { Ok(text) } else { Err(problems) }
@@ -87,6 +88,15 @@ impl Assignment<'_> {
         names_subject
             && source.intersection(&kept).count() >= SHARED_MIN.min(source.len().div_ceil(2))
             && !rest.ends_with(['?', ':'])
+    }
+
+    /// The general check lets anything pass if the source is too short to tell its language.
+    fn is_unrelated(&self, text: &str) -> bool {
+        let material = self.material();
+        let is_foreign =
+            (self.brief.detect_language)(&material).is_some_and(|found| Some(found) != self.brief.language);
+        let source = stems(&material);
+        !is_foreign && !source.is_empty() && source.is_disjoint(&stems(text))
     }
 
     /// An event's post is useless without its day.

@@ -83,6 +83,12 @@ fn a_page_gets_no_orders_links_or_old_tomorrows_into_a_post() {
 }
 
 #[test]
+fn a_row_of_a_price_list_reads_as_text() {
+    let (style, topic) = (no_habits(), topic("Day hire", "Day hire | Paddles are included. | Adults | £45", ""));
+    assert_eq!(assignment(&style, &topic, &[]).own_words().unwrap(), "Day hire\n\nPaddles are included. Adults · £45");
+}
+
+#[test]
 fn each_network_gets_its_own_form() {
     let (style, topic) = (no_habits(), topic("Cardamom Bun", BUN, LINK));
     let networks = [Network::Bluesky, Network::Mastodon, Network::LinkedIn, Network::Instagram, Network::Reddit];
