@@ -46,9 +46,10 @@ fn a_week_is_planned_reviewed_by_keyboard_and_scheduled() {
     inspect(window, "week-plan-without-model");
 
     // the first post shows while the second is written
-    model.will([Reply::text("Fresh from our oven, and waiting for you."), Reply::Stalls("Come".to_owned())]);
+    let first = format!("Have you tried this one? {}", drafts(window)[0]["text"].as_str().unwrap());
+    model.will([Reply::text(&first), Reply::Stalls("Come".to_owned())]);
     by_id(window, "use-running-model").click();
-    window.see("Fresh from our oven");
+    window.see("Have you tried this one?");
     window.see("Writing post 2 of 7");
     inspect(window, "week-plan-writing");
     by_id(window, "plan-stop").click();
