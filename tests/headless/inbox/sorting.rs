@@ -43,6 +43,8 @@ fn with_the_embedding_model_a_correction_reaches_other_words_and_its_vector_goes
     says(&network, "cleo", "Sunday", json!({}));
     collect(program);
     update(program, "sluggish", json!({ "category": "complaint" }));
+    // a message of the same second would count as left alone
+    computer.clock.sleep_through(std::time::Duration::from_secs(2));
     says(&network, "kim", "dawdling", json!({}));
     collect(program);
     let similar = json!({ "category": "complaint", "reason": { "kind": "learned", "words": [] } });

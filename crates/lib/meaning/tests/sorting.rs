@@ -69,6 +69,14 @@ fn words_that_the_messages_left_alone_have_too_are_no_sign_of_spam() {
 }
 
 #[test]
+fn a_correction_reaches_a_similar_message_that_was_already_there() {
+    let there = [Message::new("A queue round the block")];
+    let classifier =
+        Classifier::new(&[(Message::new("The queue went round the block"), Some(Kind::Complaint))], &there);
+    assert_eq!(kind(&classifier, &there[0]), Some(Kind::Complaint));
+}
+
+#[test]
 fn a_correction_overturns_the_phrases_for_its_like_only() {
     let corrected = [(Message::new("Your Dirty Dozen doughnut box"), None)];
     let classifier = Classifier::new(&corrected, &[Message::new("The table was dirty"), Message::new("Rude staff")]);

@@ -143,7 +143,8 @@ fn counterweight<'a>(examples: &[Example<'_>], left_alone: &[(f32, &'a Features)
     let corrections = examples.iter().filter(|example| (example.start > 0.0) == said);
     let excess: f32 = corrections.map(|example| if (example.target > 0.5) == said { -1.0 } else { 1.0 }).sum();
     let kept = left_alone.iter().filter(|(start, _)| excess > 0.0 && (*start > 0.0) == said);
-    let weight = (excess / kept.clone().count() as f32).min(1.0);
+    // in a small inbox, a message that is like the corrected one must not outweigh it
+    let weight = (excess / (kept.clone().count() + 10) as f32).min(1.0);
     let example = |(start, features): &(f32, &'a Features)| Example {
         features,
         start: *start,
