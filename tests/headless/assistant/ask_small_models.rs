@@ -101,6 +101,9 @@ fn days_and_names_in_the_users_words_pick_what_is_read_and_moved() {
     let beginnings = Vec::from_iter(scene.model.take_requests().iter().map(|request| beginning(request.json())));
     assert!(beginnings.iter().all(|one| *one == beginnings[0]) && beginnings[0].to_string().len() < 4_500);
 
+    let guess = scene.chat("How many followers?", &[("search_facts", json!({ "query": "followers" }))], &["None."]);
+    assert_eq!(column(&guess["read"], "tool"), json!(["get_insights"]));
+
     let moved = |question, post: &str, to: &str| {
         scene.chat(question, &[("move_post", json!({ "post": post, "to": to }))], &["OK"])
     };

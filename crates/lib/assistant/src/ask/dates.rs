@@ -8,7 +8,7 @@ use crate::words::words;
 
 const LANGUAGES: [&str; 7] = ["en", "de", "es", "fr", "pt", "it", "nl"];
 /// Up to this many words, a text's language can't be guessed.
-const SHORT: usize = 4;
+const SHORT: usize = 5;
 /// The beginnings of words.
 const LAST: [&str; 10] =
     ["last", "past", "previous", "letzt", "vergangen", "pasad", "passad", "derni", "últim", "scors"];
@@ -30,7 +30,8 @@ pub enum Direction {
 pub fn days(text: &str, today: Date, direction: Direction) -> Option<(Date, Date)> {
     let exact = text.split(|letter: char| !letter.is_ascii_digit() && letter != '-').filter(|word| word.len() == 10);
     let exact = exact.filter_map(|word| word.parse::<Date>().ok()).map(|date| (date, date));
-    let text = text.replace('_', " ");
+    // at the start of a sentence, "March" and "May" would be taken for verbs
+    let text = format!("for {}", text.replace('_', " "));
     union(exact).or_else(|| readings(&text).find_map(|facts| named_days(&text, &facts, today, direction)))
 }
 

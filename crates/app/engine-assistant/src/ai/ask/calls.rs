@@ -17,6 +17,12 @@ use crate::ai::bad_request;
 const ARGUMENTS_MAX: usize = 32 * 1024;
 pub(super) const WHEN: [&str; 7] = ["when", "time", "date", "day", "period", "from", "to"];
 const SUBJECT: [&str; 9] = ["url", "query", "status", "text", "title", "post", "when", "from", "to"];
+/// Tools, and the beginnings of words that only they have an answer about.
+const SUBJECTS: [(Tool, &str); 3] = [
+    (Tool::GetInsights, "follower engagement views likes clicks impressions reichweite aufrufe seguidor abonné"),
+    (Tool::GetInbox, "inbox complain posteingang beschwerde queja plainte reclamaç"),
+    (Tool::FindPosts, "approval unapproved fail drafts freigabe fehlgeschlagen aprobaci approbation aprovaç"),
+];
 const BAD_DAY: &str = "Write the day as the user did, such as \"Friday\" or \"next week\", or as YYYY-MM-DD.";
 
 #[derive(Debug)]
@@ -55,7 +61,7 @@ pub(super) fn note(evidence: &mut Evidence, used: &ToolUse) {
 impl Session<'_> {
     /// The result for the model, of about `room` bytes at most. A failure is a result too, so that the model can try again.
     pub(super) async fn run(&mut self, call: &ToolCall, room: usize) -> String {
-        let tool = offer::find(&call.name);
+        let tool = offer::find(&call.name).map(|tool| self.meant(tool));
         let arguments = call.arguments().filter(|arguments| json!(arguments).to_string().len() <= ARGUMENTS_MAX);
         let arguments = arguments.map(Arguments);
         let subject = match (tool, &arguments) {
@@ -93,6 +99,17 @@ impl Session<'_> {
             self.turn.read.push(used);
         }
         result
+    }
+
+    /// A small model falls back on the facts or the calendar when it is unsure. The question's own words know better.
+    fn meant(&self, tool: Tool) -> Tool {
+        let is_guess = match tool {
+            Tool::SearchFacts => true,
+            Tool::GetCalendar => dates::days(&self.turn.question, self.today, Direction::Future).is_none(),
+            _ => false,
+        };
+        let named = SUBJECTS.into_iter().find(|(_, words)| self.mentions(words));
+        named.filter(|_| is_guess && self.size.is_small && self.request == 1).map_or(tool, |(named, _)| named)
     }
 
     async fn result(&mut self, tool: Tool, arguments: &Arguments) -> Result<Listing, ApiError> {

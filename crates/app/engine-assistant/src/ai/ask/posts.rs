@@ -55,8 +55,14 @@ const fn status_words(status: PostStatus) -> &'static str {
 fn statuses(written: &str) -> Vec<PostStatus> {
     let written = written.to_lowercase().replace('_', " ");
     let is_meant = |status: &PostStatus| match status {
-        PostStatus::InReview => ["approv", "review", "pending"].iter().any(|word| written.contains(word)),
-        PostStatus::Failed | PostStatus::Missed | PostStatus::Unsure if written.contains("fail") => true,
+        PostStatus::InReview => ["approv", "review", "pending", "freigabe", "aprob", "approb", "aprov"]
+            .iter()
+            .any(|word| written.contains(word)),
+        PostStatus::Failed | PostStatus::Missed | PostStatus::Unsure
+            if written.contains("fail") || written.contains("fehlgeschlagen") =>
+        {
+            true
+        }
         _ => written.contains(status_words(*status)),
     };
     PostStatus::ALL.into_iter().filter(is_meant).collect()
@@ -141,7 +147,12 @@ impl Session<'_> {
             let free = Vec::from_iter(free.map(|slot| self.clock(slot.at)));
             slots += free.len();
             own.extend((with_slots && !free.is_empty()).then(|| format!("Free slots: {}", free.join(", ")).into()));
-            rows.extend(own.into_iter().map(|row| Row { group: self.day(day.day), ..row }));
+            let group = match (day.day - self.today).get_days() {
+                0 => format!("Today, {}", self.day(day.day)),
+                1 => format!("Tomorrow, {}", self.day(day.day)),
+                _ => self.day(day.day),
+            };
+            rows.extend(own.into_iter().map(|row| Row { group: group.clone(), ..row }));
         }
         let (posts, slots) = (counted(posts, "post"), counted(slots, "free slot"));
         let slots = if with_slots { format!(", {slots}") } else { String::new() };
@@ -159,7 +170,12 @@ impl Session<'_> {
     /// If no post has all the words, it tries each of them, and then only the status.
     pub(super) async fn find_posts(&mut self, arguments: &Arguments) -> Result<Listing, ApiError> {
         let (text, scope) = (arguments.text(&["text", "query", "words"]), self.scope(arguments));
-        let statuses = statuses(&arguments.all(&["status", "statuses"]).join(" "));
+        let status = arguments.all(&["status", "statuses"]).join(" ");
+        let statuses = statuses(if status.is_empty() && !arguments.0.contains_key("text") {
+            &self.turn.question
+        } else {
+            &status
+        });
         let personas = scope.personas.iter().map(|persona| persona.id).collect();
         let filter = Filter { statuses, personas, accounts: scope.account_ids(), ..Filter::default() };
         let words = Vec::from_iter(keywords(&text).into_iter().take(4).map(|(word, _)| word));

@@ -25,10 +25,10 @@ impl Session<'_> {
     /// The messages of the first request. Earlier turns are quoted without their tool calls: as messages of their own, they
     /// would teach a small model to answer without tools.
     pub(super) fn opening(&mut self, chat: &[ChatTurn]) -> Vec<Message> {
-        let mut context = format!("Today is {}.", self.today.strftime("%A %-d %B %Y"));
-        if !self.size.is_small {
-            context += &format!(" The time is {}.", self.zone.to_datetime(self.turn.at).strftime("%H:%M"));
-        }
+        let now = self.zone.to_datetime(self.turn.at).strftime("It is %A %-d %B %Y, %H:%M.").to_string();
+        self.evidence.add_numbers(&now);
+        // a small model would pass today's date on instead of the user's words
+        let mut context = if self.size.is_small { String::new() } else { now };
         let workspace = &self.tools.workspace;
         for persona in workspace.personas.iter().take(PERSONAS_MAX) {
             let default = if Some(persona.id) == self.persona { " (the default)" } else { "" };
@@ -62,7 +62,7 @@ impl Session<'_> {
             context.push_str("\n\nEarlier in this chat:");
             context.extend(earlier.into_iter().rev());
         }
-        let request = format!("{context}\n\n{}", self.turn.question);
+        let request = format!("{context}\n\n{}", self.turn.question).trim_start().to_owned();
         vec![Message::new(Role::System, RULES.to_owned()), Message::new(Role::User, request)]
     }
 }

@@ -70,7 +70,7 @@ impl Session<'_> {
                 return Ok(Listing::new("Facts".to_owned(), rows));
             }
         }
-        Ok("The facts say nothing about this. Try English keywords, or tell the user so.".to_owned().into())
+        Ok("The facts say nothing about this.".to_owned().into())
     }
 
     pub(super) async fn ideas(&self) -> Result<Listing, ApiError> {
