@@ -132,10 +132,13 @@ fn the_weeks_plan_starts_only_when_its_proposal_is_accepted() {
     scene.accept(&turn["proposals"][0]);
     assert_eq!(scene.ask("count_posts", json!({})), json!({ "draft": 1 }));
 
+    let week = scene.chat("And now?", &[("get_calendar", json!({ "when": "next week" }))], &["One draft."]);
+    assert!(week["read"][0]["result"].as_str().unwrap().contains("isn't scheduled yet"), "{week}");
+
     let full = scene.laptop.call("accept_proposal", json!({ "proposal": propose()["proposals"][0]["id"] }));
     assert!(full.is_err(), "{full:?}");
     let chat = scene.ask("get_assistant_chat", json!({}));
-    assert_eq!([0, 1].map(|turn| chat[turn]["proposals"][0]["state"].clone()), ["accepted", "open"]);
+    assert_eq!([0, 2].map(|turn| chat[turn]["proposals"][0]["state"].clone()), ["accepted", "open"]);
 }
 
 #[test]

@@ -4,6 +4,7 @@ use assistant::ask::dates::{self, Direction};
 use assistant::ask::listing::{Listing, Row, cut};
 use contract::ApiError;
 use contract::posts::{Filter, ListPosts, PostLine};
+use contract::week_plan::ListPlannedDrafts;
 use domain::id::{PersonaId, PostId};
 use domain::post::{Draft, PostStatus};
 use jiff::civil::Date;
@@ -128,6 +129,10 @@ impl Session<'_> {
         let week = (self.today, self.today.saturating_add(6.days()));
         let ((from, to), scope) = (self.days(arguments, Direction::Future)?.unwrap_or(week), self.scope(arguments));
         let calendar = self.tools.calendar(from, to).await?;
+        let mut planned = self.call.run(ListPlannedDrafts::default()).await?.drafts;
+        planned.retain(|draft| {
+            self.tools.shows(Some(draft.persona), &draft.accounts) && scope.has(Some(draft.persona), &draft.accounts)
+        });
         // a small model recites whatever it is given
         let with_slots = !self.size.is_small || self.mentions(SLOTS);
         let (mut rows, mut posts, mut slots) = (Vec::new(), 0, 0);
@@ -136,6 +141,10 @@ impl Session<'_> {
             for line in day.lines.iter().filter(|line| scope.has(line.persona, &line.accounts)) {
                 let when = line.due_at.map(|at| format!(" at {}", self.clock(at))).unwrap_or_default();
                 own.push(self.row(line, &when));
+            }
+            for draft in planned.iter().filter(|draft| self.zone.to_datetime(draft.at).date() == day.day) {
+                let (start, time) = (cut(&draft.text, TITLE_MAX), self.clock(draft.at));
+                own.push(format!("\"{start}\" at {time}, a draft that isn't scheduled yet").into());
             }
             posts += own.len();
             let notes = calendar.entries_on(day.day).filter(|entry| day.day == entry.text.from.max(from));
