@@ -63,14 +63,8 @@ impl World {
         Ok(item)
     }
 
-    pub fn import_or_plan(&mut self, who: usize, _: usize) -> Result<()> {
-        // a planned post has a card, which needs a place for files
-        let takes_images = !self.is_team() && self.site.kind != Kind::Buffer;
-        if takes_images && self.random.percent(40) { self.plan_week(who) } else { self.import(who) }
-    }
-
     /// Plans a post from an idea and schedules it, sometimes twice.
-    fn plan_week(&mut self, who: usize) -> Result<()> {
+    pub fn plan_week(&mut self, who: usize) -> Result<()> {
         if list(&self.read(who, "list_personas", json!({}))?).is_empty() {
             let text =
                 json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [self.account] });
@@ -99,7 +93,7 @@ impl World {
     }
 
     /// Schedules a post from a CSV file, which is sometimes imported twice.
-    fn import(&mut self, who: usize) -> Result<()> {
+    pub fn import(&mut self, who: usize, _: usize) -> Result<()> {
         let (item, lead) = (self.items.len(), self.choose(&LEADS[2..]));
         let (mark, due) = (Mark { item, part: 0, version: 0 }, self.in_whole_seconds(lead));
         let due = due - timestamp(due).as_millisecond() % MINUTE;

@@ -75,7 +75,7 @@ const ON_POSTS: &[(usize, Action)] = &[
     (2, World::delete),
     (2, World::publish_now),
     (2, World::another_post),
-    (1, World::import_or_plan),
+    (1, World::import),
     (1, World::clean_up),
     (1, World::similar_post_appears),
     (3, World::use_other_app),
@@ -147,6 +147,10 @@ impl World {
         self.trouble = self.choose(&[0, 0, 15, 40]);
         for _ in 0..1 + self.random.below(9) {
             self.do_something()?;
+        }
+        // a planned post has a card, which needs a place for files
+        if !plan.is_team && plan.kind != Kind::Buffer && self.random.percent(10) {
+            self.plan_week(ADA)?;
         }
         self.calm_down()
     }
