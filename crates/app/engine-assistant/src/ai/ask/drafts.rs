@@ -94,7 +94,8 @@ impl Session<'_> {
     /// Words that the user put in quotation marks go on the card as they are, without the model's additions.
     fn headline(&self, arguments: &Arguments) -> String {
         let written = arguments.text(&["headline", "card"]);
-        let mut quoted = self.turn.question.split(['"', '“', '”', '„', '«', '»']).skip(1).step_by(2).map(str::trim);
+        let mut quoted =
+            self.turn.question.split(['"', '“', '”', '\u{201e}', '«', '»']).skip(1).step_by(2).map(str::trim);
         let own = quoted.find(|words| !words.is_empty() && written.to_lowercase().contains(&words.to_lowercase()));
         own.map_or(written, str::to_owned)
     }
