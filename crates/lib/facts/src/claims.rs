@@ -9,7 +9,7 @@ use crate::hours::{self, Hours};
 use crate::item::Item;
 use crate::passages::Passage;
 use crate::prices;
-use crate::subject::{Fit, Name, Subject, antecedents, names};
+use crate::subject::{Fit, Name, Subject, antecedents, has_article, names};
 use crate::table::SEPARATOR;
 use crate::words::{Class, Word, slice};
 
@@ -179,6 +179,16 @@ impl Statements {
         for claim in &mut statements.claims {
             if let Some(name) = clauses.first().filter(|_| passage.is_row).and_then(|row| row_name(row, &claim.span)) {
                 claim.subject = Subject { likely: vec![name], ..Subject::default() };
+            }
+            // "Dense and moist. It costs €5" is about its heading, but "Our jam is new. It costs €4" isn't
+            let mut earlier = clauses.iter().take_while(|clause| clause.sentence.start <= claim.span.start);
+            let refers_back = earlier.clone().last().is_some_and(|own| !names(own).iter().any(Name::is_specific));
+            if refers_back && !earlier.any(|clause| names(clause).first().is_some_and(|name| has_article(clause, name)))
+            {
+                claim
+                    .subject
+                    .likely
+                    .extend(headings.first().filter(|_| !passage.heading.is_empty()).and_then(topic_of));
             }
             // "Tickets cost €45" under "Workshop" is also about plain "tickets"
             let Subject { likely, possible, .. } = &mut claim.subject;

@@ -227,7 +227,7 @@ impl Subject {
     }
 }
 
-fn has_article(clause: &Clause<'_>, name: &Name) -> bool {
+pub(crate) fn has_article(clause: &Clause<'_>, name: &Name) -> bool {
     clause.before(name.span.start).find(|word| !word.is(Class::Filler)).is_some_and(|word| word.is(Class::Article))
 }
 
