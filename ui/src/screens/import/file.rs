@@ -88,9 +88,14 @@ pub fn Choose(props: &Props) -> Html {
         })
     };
     // figures also come in ZIP archives
-    let more = if props.what.is_some() { ".zip" } else { ".json,application/json" };
+    let more = if props.what.is_some() { ".zip,application/zip" } else { ".json,application/json" };
+    // the file chooser on Linux filters by media types
+    let accept = format!(
+        ".csv,.tsv,.txt,.xlsx,.xlsm,.xls,.ods,text/csv,text/tab-separated-values,text/plain,application/vnd.ms-excel,\
+        application/vnd.openxmlformats-officedocument.spreadsheetml.sheet,application/vnd.oasis.opendocument.spreadsheet,{more}"
+    );
     let field = html! {
-        <input ref={input} type="file" class="hidden" id="import-file" accept={format!(".csv,.tsv,.txt,.xlsx,.xlsm,.xls,.ods,text/csv,{more}")} tabindex="-1" aria-hidden="true" {onchange} />
+        <input ref={input} type="file" class="hidden" id="import-file" {accept} tabindex="-1" aria-hidden="true" {onchange} />
     };
     if props.again {
         return html! { <>{ field }<Button look={Look::Quiet} icon={Icon::Folder} onclick={open}>{ t.other_file() }</Button></> };
