@@ -85,7 +85,8 @@ impl Writer {
         job: &Job<'_>,
     ) -> Result<Written, ApiError> {
         let (assignment, mut problems) = (self.assignment(topic), Vec::new());
-        let turn = usize::from(day.day_of_year().unsigned_abs()) + others.len();
+        // neither the posts of one week nor the first ones of all weeks open alike
+        let turn = others.len() + usize::from(day.iso_week_date().week().unsigned_abs());
         for is_retry in [false, true] {
             let messages = assignment.messages(turn, is_retry);
             let (answer, _) = model.ask(engine, &messages, assignment.max_tokens(), job).await?;

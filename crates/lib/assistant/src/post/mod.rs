@@ -51,8 +51,14 @@ impl<'a> Assignment<'a> {
         let Source { title, text, .. } = &topic.source;
         // an item of a price list begins with its name
         let text = text.strip_prefix(&format!("{title} | ")).unwrap_or(text);
+        // "About us" says nothing in a post
+        let title = if text.is_empty() || !meaning::keywords(title, None).is_empty() { title.as_str() } else { "" };
         brief.source = Source { title: cleaned(title), text: cleaned(text), link: String::new() };
         brief.language = brief.language.or_else(|| (brief.detect_language)(&brief.source.text));
+        // a small model would work them into the post
+        if let Some(audience) = &mut brief.style.audience {
+            audience.topics.clear();
+        }
         let source = Words::of(&format!("{}\n{}", brief.source.title, brief.source.text));
         brief.style.voice.banned.extend(style.avoid.iter().filter(|word| !source.contains(word)).cloned());
         Self { brief, topic, rules, style }
@@ -105,8 +111,8 @@ impl<'a> Assignment<'a> {
 
     /// For a card, or for a network that needs a title.
     pub fn headline(&self) -> String {
-        let Source { title, text, .. } = &self.brief.source;
-        let line = if title.is_empty() { sentences::split(text).first().copied().unwrap_or_default() } else { title };
+        let (title, text) = (cleaned(&self.topic.source.title), &self.brief.source.text);
+        let line = if title.is_empty() { sentences::split(text).first().copied().unwrap_or_default() } else { &title };
         let line = line.lines().next().unwrap_or_default().trim().trim_end_matches(['.', ':']);
         if line.chars().count() <= HEADLINE_MAX {
             return line.to_owned();
