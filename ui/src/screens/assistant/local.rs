@@ -193,7 +193,7 @@ pub fn Advanced(props: &Props) -> Html {
     html! {
         <details class="setting own-server">
             <summary id="ai-advanced">{ texts.settings.advanced() }</summary>
-            <div class="stack">
+            <div class="stack assistant-advanced">
                 <div class="row wrap">
                     <div class="grow"><p class="label">{ t.provider() }</p><p class="hint">{ t.provider_hint() }</p></div>
                     <Button id="connect-provider" onclick={connect.reform(|_: MouseEvent| true)}>{ t.connect() }</Button>

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use contract::Code;
 use contract::model_setup::{ConnectProvider, GetModelOptions, ModelDownload, RunningModel, provider_of_key};
-use contract::models::{Assistant, ChangeAssistant, ChooseModel, GetAssistant, InstallModel};
+use contract::models::{Assistant, ChangeAssistant, ChooseModel, GetAssistant, InstallModel, ModelView};
 use contract::vault::Secret;
 use gloo_events::EventListener;
 use yew::prelude::*;
@@ -29,6 +29,9 @@ pub struct Props {
     /// The request is about an image.
     #[prop_or_default]
     pub vision: bool,
+    /// This model can't do what was asked, so it doesn't count.
+    #[prop_or_default]
+    pub unfit: Option<ModelView>,
     /// Shown once there is a model.
     #[prop_or_default]
     pub children: Html,
@@ -40,7 +43,8 @@ pub fn ModelSetup(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let query = use_query(GetAssistant {});
     let onready = props.onready.clone();
-    use_effect_with(query.data.as_ref().is_some_and(|assistant| assistant.model.is_some()), move |is_ready| {
+    let is_ready = query.data.as_ref().is_some_and(|it| it.model.is_some() && it.model != props.unfit);
+    use_effect_with(is_ready, move |is_ready| {
         if *is_ready {
             onready.emit(());
         }
@@ -50,7 +54,7 @@ pub fn ModelSetup(props: &Props) -> Html {
     });
     match query.data {
         None => query.error.map(|error| failure(&error, texts)).unwrap_or_default(),
-        Some(assistant) if assistant.model.is_some() => props.children.clone(),
+        Some(_) if is_ready => props.children.clone(),
         Some(assistant) if assistant.off_in_sample => {
             let t = texts.assistant;
             let onclick = move |_: MouseEvent| {
@@ -63,7 +67,7 @@ pub fn ModelSetup(props: &Props) -> Html {
         Some(assistant) => html! {
             <div id="model-setup" class="model-setup" role="group" aria-label={texts.model_setup.title()}>
                 <div class="row wrap">
-                    <div class="grow"><p class="label">{ texts.model_setup.title() }</p><p class="hint">{ texts.model_setup.lead() }</p></div>
+                    <div class="grow"><p class="label">{ texts.model_setup.title() }</p>if props.unfit.is_none() { <p class="hint">{ texts.model_setup.lead() }</p> }</div>
                     { for skip }
                 </div>
                 <ModelChoices {assistant} vision={props.vision} />
@@ -94,16 +98,25 @@ pub fn ModelChoices(props: &ChoicesProps) -> Html {
         let listener = platform::window().map(|window| EventListener::new(&window, "focus", move |_| search.emit(())));
         move || drop(listener)
     });
+    let node = use_node_ref();
+    use_effect_with((options.data.is_some(), node.clone()), |(_, node)| {
+        if let Some(ways) = node.cast() {
+            platform::scroll_near(&ways);
+        }
+    });
     let persona = use_persona();
     let is_local_only = assistant.local_only || persona.is_some_and(|id| assistant.local_only_personas.contains(&id));
     if options.data.is_none() && options.error.is_none() {
         return html! { <Skeleton rows=2 /> };
     }
     let (running, download) = options.data.map(|all| (all.running.clone(), all.download.clone())).unwrap_or_default();
+    let is_chosen = |url: &str, name: &str| assistant.model.as_ref().is_some_and(|it| it.url == url && it.name == name);
+    let running = running.filter(|running| !is_chosen(&running.url, &running.model));
+    let download = download.filter(|download| !is_chosen("", &download.model.name));
     let is_first = running.is_none();
     let download = download.filter(|download| download.can_run || is_first);
     html! {
-        <div class="model-ways">
+        <div class="model-ways" ref={node}>
             if let Some(running) = running { <Running {running} /> }
             if let Some(download) = download { <Download {download} {is_first} installing={assistant.installing} /> }
             if !is_local_only { <Key assistant={assistant.clone()} /> }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use contract::ApiError;
 use contract::assistant::{PreviewPrompt, Source, SuggestText, Suggestions, Task};
 use contract::campaigns::ListCampaigns;
-use contract::models::GetAssistant;
+use contract::models::{GetAssistant, ModelFault, ModelView};
 use contract::snippets::ListSnippets;
 use domain::snippet::Snippet;
 use yew::platform::spawn_local;
@@ -38,6 +38,8 @@ enum Stage {
     Lacking(&'static str),
     /// Runs as soon as a model is set up.
     Waiting,
+    /// This model can't see the image. Runs as soon as another one is set up.
+    NoVision(Option<ModelView>),
     Prompt(String),
     Running(Asked),
     Done(Asked, Rc<Suggestions>),
@@ -141,6 +143,12 @@ pub fn Panel(props: &Props) -> Html {
     let outcome = match (*stage).clone() {
         Stage::Idle => Html::default(),
         Stage::Waiting => html! { <ModelSetup onready={onrun.clone()} vision={wishes.task == Task::AltText} /> },
+        Stage::NoVision(unfit) => html! {
+            <>
+                <Notice tone={NoticeTone::Warn}>{ t.fault_no_vision() }</Notice>
+                <ModelSetup onready={onrun.clone()} vision=true {unfit} />
+            </>
+        },
         Stage::Lacking(what) => html! { <Notice tone={NoticeTone::Warn}>{ what }</Notice> },
         Stage::Prompt(prompt) => html! { <pre class="assistant-prompt">{ prompt }</pre> },
         Stage::Failed(error) => failure(&error, texts),
@@ -148,9 +156,13 @@ pub fn Panel(props: &Props) -> Html {
             html! { <Results subject={subject.clone()} {asked} {result} onfinished={props.onclose.clone()} /> }
         }
         Stage::Running(asked) => {
-            let (request, stage) = (asked.request.clone(), stage.setter());
+            let (request, stage, model) = (asked.request.clone(), stage.setter(), model.clone());
             let ondone = Callback::from(move |done: Result<Suggestions, ApiError>| {
-                stage.set(done.map_or_else(Stage::Failed, |result| Stage::Done(asked.clone(), Rc::new(result))));
+                stage.set(match done {
+                    Ok(result) => Stage::Done(asked.clone(), Rc::new(result)),
+                    Err(error) if error.model == Some(ModelFault::NoVision) => Stage::NoVision(model.clone()),
+                    Err(error) => Stage::Failed(error),
+                });
                 platform::after_frame(reveal);
             });
             html! { <Streaming {request} {ondone} /> }
