@@ -74,8 +74,8 @@ fn a_week_is_planned_reviewed_by_keyboard_and_scheduled() {
 
     // the editor opens beside the plan; a wrong price keeps this one from being scheduled
     window.press(&["e"]);
-    window.find("//*[@id='calendar-panel']//textarea").rewrite("Our rye loaf costs £9.90.");
-    window.find("//article[contains(., 'Our rye loaf costs £9.90.')]//*[@class='contradiction']");
+    window.find("//*[@id='calendar-panel']//textarea").rewrite("Our apple tart costs £9.90.");
+    window.find("//article[contains(., 'Our apple tart costs £9.90.')]//*[@class='contradiction']");
     inspect(window, "week-plan-editor");
     window.press(&[key::ESCAPE]);
     shows(window, "#calendar-panel", 0);
