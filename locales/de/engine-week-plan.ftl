@@ -1,5 +1,11 @@
-reason-fact = Das steht in Ihren Fakten unter „{ $origin }“.
-reason-soon = Der Termin steht bald an.
+reason-fresh = In den letzten drei Wochen gab es dazu keinen Beitrag.
+reason-mentioned = Die letzten Beiträge haben es nur erwähnt.
+reason-soon =
+    { $days ->
+        [0] Der Termin ist am Tag dieses Beitrags.
+        [one] Der Termin ist am Tag nach diesem Beitrag.
+       *[other] Der Termin ist { $days } Tage nach diesem Beitrag.
+    }
 reason-audience = „{ $topic }“ ist ein Thema Ihrer Zielgruppe.
 reason-idea = Zu dieser Idee gibt es noch keinen Beitrag.
 reason-dated-idea = Sie haben diese Idee für diesen Tag geplant.

@@ -1,8 +1,14 @@
 ### Plan my week: why a topic was chosen, and what the plan has learned.
 
-# $origin (String)
-reason-fact = It’s in your facts, under “{ $origin }”.
-reason-soon = Its date is coming up.
+reason-fresh = No post of the last three weeks is about it.
+reason-mentioned = Recent posts have only mentioned it.
+# $days (Number)
+reason-soon =
+    { $days ->
+        [0] Its date is the day of this post.
+        [one] Its date is the day after this post.
+       *[other] Its date is { $days } days after this post.
+    }
 # $topic (String)
 reason-audience = “{ $topic }” is one of your audience’s topics.
 reason-idea = It’s one of your ideas, and has no post yet.

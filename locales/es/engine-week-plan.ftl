@@ -1,5 +1,11 @@
-reason-fact = Está en tus datos clave, en «{ $origin }».
-reason-soon = Su fecha se acerca.
+reason-fresh = Ninguna publicación de las últimas tres semanas trata de esto.
+reason-mentioned = Las publicaciones recientes solo lo han mencionado.
+reason-soon =
+    { $days ->
+        [0] Su fecha es el día de esta publicación.
+        [one] Su fecha es el día después de esta publicación.
+       *[other] Su fecha es { $days } días después de esta publicación.
+    }
 reason-audience = «{ $topic }» es uno de los temas de tu audiencia.
 reason-idea = Es una de tus ideas y aún no tiene publicación.
 reason-dated-idea = Planificaste esta idea para este día.

@@ -1,5 +1,11 @@
-reason-fact = Ce sujet figure dans vos faits, sous « { $origin } ».
-reason-soon = Sa date approche.
+reason-fresh = Aucune publication des trois dernières semaines n’en parle.
+reason-mentioned = Les publications récentes n’ont fait que le mentionner.
+reason-soon =
+    { $days ->
+        [0] Sa date est le jour de cette publication.
+        [one] Sa date est le lendemain de cette publication.
+       *[other] Sa date est { $days } jours après cette publication.
+    }
 reason-audience = « { $topic } » est l’un des sujets de votre audience.
 reason-idea = C’est l’une de vos idées, encore sans publication.
 reason-dated-idea = Vous avez prévu cette idée pour ce jour.

@@ -1,5 +1,11 @@
-reason-fact = Está nos seus fatos, em “{ $origin }”.
-reason-soon = A data está chegando.
+reason-fresh = Nenhum post das últimas três semanas fala disso.
+reason-mentioned = Os posts recentes só mencionaram isso.
+reason-soon =
+    { $days ->
+        [0] A data é o dia deste post.
+        [one] A data é o dia seguinte a este post.
+       *[other] A data é { $days } dias depois deste post.
+    }
 reason-audience = “{ $topic }” é um dos temas do seu público.
 reason-idea = É uma das suas ideias e ainda não tem post.
 reason-dated-idea = Você planejou esta ideia para este dia.

@@ -94,7 +94,7 @@ fn without_a_model_a_week_has_topics_and_pictures_survives_a_restart_and_is_sche
     assert_eq!(titles(&week).len(), 3, "{week:?}");
     for draft in &week {
         assert_eq!(json!([draft["persona"], draft["topic"]["origin"], draft["model"]]), json!([persona, "Menu", null]));
-        assert!(draft["topic"]["reason"].as_str().unwrap().contains("Menu") && draft["text"] != "", "{draft}");
+        assert!(draft["topic"]["reason"].as_str().unwrap().starts_with("No post") && draft["text"] != "", "{draft}");
         let is_card = scene.ask("find_cards", json!({ "media": [draft["image"]["media"]] })) != json!([]);
         assert_eq!(is_card, title(draft) != "Quince tart", "{draft}");
         assert_eq!(stored(&scene.laptop, draft)["status"], "draft");

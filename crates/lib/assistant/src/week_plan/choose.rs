@@ -23,21 +23,23 @@ pub struct Candidate {
     /// The user has planned it for the day `first`, maybe with a time.
     pub pinned: bool,
     pub time: Option<Time>,
+    /// [`choose`] sets it if a recent post names the topic, though it says something else.
+    pub mentioned: bool,
 }
 
 impl Candidate {
     pub const fn new(topic: Topic) -> Self {
-        Self { topic, quality: 0, first: None, last: None, pinned: false, time: None }
+        Self { topic, quality: 0, first: None, last: None, pinned: false, time: None, mentioned: false }
     }
 
     fn fits(&self, day: Date) -> bool {
         self.first.is_none_or(|first| first <= day) && self.last.is_none_or(|last| day <= last)
     }
 
-    /// It is an event or an offer whose date is near.
-    pub fn is_soon(&self, day: Date) -> bool {
-        matches!(self.topic.kind, TopicKind::Fact | TopicKind::Audience)
-            && self.last.and_then(|last| day.until(last).ok()).is_some_and(|span| span.get_days() <= SOON_DAYS)
+    /// The days until an event or the end of an offer, if that is near.
+    pub fn days_left(&self, day: Date) -> Option<i32> {
+        let days = day.until(self.last?).ok()?.get_days();
+        (self.topic.kind == TopicKind::Fact && days <= SOON_DAYS).then_some(days)
     }
 
     /// The user asked for posts about these, whatever was posted before.
@@ -92,6 +94,7 @@ impl Open {
             || (!ours.title.is_empty() && ours.title == theirs.title)
             || (common >= 3 && 5 * common >= 3 * ours.all.len().min(theirs.all.len()))
             || (is_about_it && (other.is_scheduled || common > ours.title.len()));
+        self.candidate.mentioned |= is_named && other.title.is_empty();
         if is_named || shared(&ours.title, &theirs.title) > 0 {
             self.score -= if other.title.is_empty() { 6 } else { 14 };
         }
@@ -174,7 +177,8 @@ pub fn choose(
             let follows_its_like = previous
                 .as_ref()
                 .is_some_and(|(kind, origin)| *kind == candidate.topic.kind && *origin == candidate.topic.origin);
-            score + if candidate.is_soon(slot.date()) { 25 } else { 0 } - if follows_its_like { 20 } else { 0 }
+            score + if candidate.days_left(slot.date()).is_some() { 25 } else { 0 }
+                - if follows_its_like { 20 } else { 0 }
         };
         let fitting = open.iter().enumerate().filter(|(_, one)| one.candidate.fits(slot.date()));
         // of equal ones the first

@@ -131,7 +131,7 @@ fn lead(text: &str, language: &str) -> String {
     label.unwrap_or(sentence).trim_end_matches('.').to_owned()
 }
 
-/// A table's row without the title's cell: its sentences, and then its other cells on one line.
+/// A table's row without the title's cell: its sentences, and then each other cell on a line.
 fn readable(text: &str, title: &str) -> String {
     let text = text.replace(" | ", " · ");
     if !text.contains(" · ") {
@@ -140,7 +140,14 @@ fn readable(text: &str, title: &str) -> String {
     let cells = text.split(" · ").map(str::trim).filter(|cell| !cell.is_empty() && *cell != title);
     let (sentences, values): (Vec<_>, Vec<_>) =
         cells.partition(|cell| cell.ends_with(['.', '!', '?']) && cell.split_whitespace().count() > 3);
-    format!("{}\n{}", sentences.join(" "), values.join(" · ")).trim().to_owned()
+    let values = match values.as_slice() {
+        // "a slice", "£4.20"
+        [unit, price] if unit.starts_with(char::is_lowercase) && unit.split_whitespace().count() <= 2 => {
+            format!("{price} {unit}")
+        }
+        all => all.join("\n"),
+    };
+    format!("{}\n{values}", sentences.join(" ")).trim().to_owned()
 }
 
 fn candidate(title: &str, lines: &[Line<'_>], last: Option<Date>, language: &str, day: Date) -> Option<Candidate> {

@@ -72,7 +72,10 @@ pub fn card(topic: &Topic, headline: &str, language: &str) -> Slide {
         let is_plain = !Phrases::of(sentence).has(QUALIFIERS) && !matches!(fact.value, Value::Date { day: None, .. });
         let is_short =
             kind == Kind::Date || keywords(sentence, language).difference(&keywords(headline, language)).count() <= 1;
-        text.get(fact.span.clone()).filter(|value| is_plain && is_short && !headline.contains(value))
+        // another cell of its row may say what exactly it is the price of
+        let is_alone =
+            kind == Kind::Date || text.lines().all(|line| line.contains(sentence) || line.ends_with(['.', '!']));
+        text.get(fact.span.clone()).filter(|value| is_plain && is_short && is_alone && !headline.contains(value))
     };
     let describes = |sentence: &&str| {
         (20..=SENTENCE_MAX).contains(&sentence.chars().count())

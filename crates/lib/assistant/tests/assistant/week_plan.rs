@@ -93,7 +93,7 @@ fn each_item_of_a_list_is_a_topic_with_only_its_own_words() {
     assert_eq!(titles(&excerpts, "en"), ["Leek soup", "Lentil soup", "Jazz brunch"]);
     assert_eq!(
         (found[1].topic.source.text.as_str(), found[2].last),
-        ("with cumin, lemon and flatbread · £7", Some(date(2027, 5, 23)))
+        ("with cumin, lemon and flatbread\n£7", Some(date(2027, 5, 23)))
     );
 }
 
@@ -176,7 +176,9 @@ fn a_card_shows_a_price_or_a_date_only_if_it_holds_without_its_sentence() {
     };
     assert_eq!(drawn("Almond pastry under ripe fruit.\n£4.50"), ("offer".to_owned(), "£4.50".to_owned()));
     assert_eq!(drawn("Learn to bake it on 23 May."), ("event".to_owned(), "23 May".to_owned()));
-    for text in ["From £20.", "Delivery of a whole tray costs £3.", "On the counter until 23 May."] {
+    for text in
+        ["From £20.", "Large, serves twelve\n£38", "Delivery of a whole tray costs £3.", "On the counter until 23 May."]
+    {
         assert_eq!(drawn(text).0, "statement", "{text}");
     }
 }

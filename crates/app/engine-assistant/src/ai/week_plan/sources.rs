@@ -89,7 +89,12 @@ impl Planner {
         let t = self.call.engine.texts().week_plan;
         let topic = |(chosen, day): (Option<Candidate>, Date)| {
             let chosen = chosen?;
-            let reason = if chosen.is_soon(day) { t.reason_soon().to_owned() } else { chosen.topic.reason.clone() };
+            let reason = match chosen.days_left(day) {
+                Some(days) => t.reason_soon(days.unsigned_abs()),
+                None if !chosen.topic.reason.is_empty() => chosen.topic.reason.clone(),
+                None if chosen.mentioned => t.reason_mentioned().to_owned(),
+                None => t.reason_fresh().to_owned(),
+            };
             Some(Topic { reason, ..chosen.topic })
         };
         Ok(chosen.into_iter().zip(days).map(topic).collect())
@@ -136,11 +141,7 @@ impl Planner {
             });
             from_facts(&excerpts.collect::<Vec<_>>(), &language, day)
         };
-        let mut candidates = blocking(find).await?;
-        for Candidate { topic, .. } in &mut candidates {
-            topic.reason = engine.texts().week_plan.reason_fact(&topic.origin);
-        }
-        Ok(candidates)
+        blocking(find).await
     }
 
     /// An old post that did well is told anew. A recent one leads to the fact that it was about.
@@ -166,13 +167,13 @@ impl Planner {
         Ok(())
     }
 
-    /// A topic leads to the fact about it. One without a fact comes last, because there is little to say.
+    /// A topic moves the fact about it up. One without a fact comes last, because there is little to say.
     fn add_audience_topics(&self, all: &mut Vec<Candidate>) {
         let names: Vec<&str> = self.audiences.iter().flat_map(|one| &one.topics).map(String::as_str).collect();
         for (name, at) in names.iter().zip(related(&names, all, &self.language)) {
             let reason = self.call.engine.texts().week_plan.reason_audience(name);
-            if let Some(Candidate { topic, .. }) = at.and_then(|at| all.get_mut(at)) {
-                (topic.kind, topic.reason) = (TopicKind::Audience, reason);
+            if let Some(Candidate { topic, quality, .. }) = at.and_then(|at| all.get_mut(at)) {
+                (*quality, topic.reason) = (*quality + 6, reason);
             } else {
                 let source = Source { title: (*name).to_owned(), ..Source::default() };
                 all.push(Candidate { quality: -150, ..Candidate::new(to_write(TopicKind::Audience, source, reason)) });
