@@ -51,8 +51,9 @@ impl<'a> Assignment<'a> {
         let Source { title, text, .. } = &topic.source;
         // an item of a price list begins with its name
         let text = text.strip_prefix(&format!("{title} | ")).unwrap_or(text);
-        // "About us" says nothing in a post
-        let title = if text.is_empty() || !meaning::keywords(title, None).is_empty() { title.as_str() } else { "" };
+        // "About us" says nothing in a post, and a paragraph's title is only its beginning
+        let adds_nothing = meaning::keywords(title, None).is_empty() || text.starts_with(title.trim_end_matches('…'));
+        let title = if adds_nothing && !text.is_empty() { "" } else { title.as_str() };
         brief.source = Source { title: cleaned(title), text: cleaned(text), link: String::new() };
         brief.language = brief.language.or_else(|| (brief.detect_language)(&brief.source.text));
         // a small model would work them into the post

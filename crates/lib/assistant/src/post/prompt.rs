@@ -17,6 +17,8 @@ const OPENINGS: [&str; 3] = [
     "Open with the most interesting detail.",
     "Open with the subject, and end with a short invitation.",
 ];
+/// Which opening each turn gets. More questions than this would sound like a formula.
+const ROTATION: [usize; 5] = [0, 1, 2, 1, 2];
 /// The length that the examples were asked for, in characters.
 const EXAMPLE_AIM: usize = 280;
 const INFORMAL_GERMAN: [&str; 8] = ["du", "dich", "dir", "dein", "deine", "euch", "euer", "eure"];
@@ -32,7 +34,9 @@ pub(crate) fn messages(brief: &Brief, aim: usize, turn: usize, wishes: &[&str]) 
     }
     let order = order(language, aim);
     let mut task = vec![order.as_str()];
-    task.extend(OPENINGS.get(turn % OPENINGS.len()));
+    // a small model turns a whole list, such as opening hours, into the question
+    let first_opening = usize::from(brief.source.text.lines().count() > 2);
+    task.extend(ROTATION.get(turn % ROTATION.len()).and_then(|at| OPENINGS.get(first_opening.max(*at))));
     task.extend(says_du(brief, language).then_some("Address the readers as “du”."));
     task.extend(wishes);
     turns.push(Message::new(Role::User, format!("{}\n{}", material(brief).join("\n"), task.join(" "))));

@@ -8,11 +8,14 @@ use super::{Assignment, sentences};
 use crate::check::{Judged, judge};
 use crate::links::{is_hashtag, split_tail};
 use crate::voice::is_emoji;
-use crate::words::{cut, is_near_copy, stems};
+use crate::words::{cut, is_near_copy, stems, words};
 use crate::{Brief, Style, Target, answer};
 
 /// A post that lost a sentence must still have this many of the source's words, or half of them.
 const SHARED_MIN: usize = 5;
+/// Small models pad a post with these. They may stay if the source or an example of the voice has them.
+const PRAISE: &str = "best finest perfect unique secret healthy ultimate unforgettable \
+    beste besten bester bestes perfekt perfekte perfekten einzigartig einzigartige einzigartigen gesund gesunde";
 
 impl Assignment<'_> {
     /// The post without its link and hashtags. Sentences that invent something are left out.
@@ -21,7 +24,7 @@ impl Assignment<'_> {
     /// # Errors
     /// What is wrong with the answer, if what remains is no post.
     pub fn review(&self, raw: &str, cut_off: bool, others: &[String]) -> Result<String, Vec<Problem>> {
-        let answer = self.tidied(raw, cut_off);
+        let answer = self.tidied(raw, cut_off, others);
         let (mut text, mut problems) = (answer.clone(), self.problems(&self.brief, &answer));
         if problems.iter().any(is_of_one_sentence) {
             // comparing each sentence with the earlier posts would only cost time
@@ -39,8 +42,8 @@ impl Assignment<'_> {
         if problems.is_empty() { Ok(text) } else { Err(problems) }
     }
 
-    /// Without hashtags, unwanted emoji, an unfinished sentence or a closing "Want to know more?".
-    fn tidied(&self, raw: &str, cut_off: bool) -> String {
+    /// Without hashtags, unwanted emoji, an unfinished sentence, a closing "Want to know more?" or another post's closing.
+    fn tidied(&self, raw: &str, cut_off: bool, others: &[String]) -> String {
         let answer = answer::unwrapped(&self.brief, raw);
         let answer = if self.style.emoji { answer } else { without_emoji(&answer) };
         let untagged = |token: &str| {
@@ -53,7 +56,10 @@ impl Assignment<'_> {
             sentences.pop();
         }
         let source = stems(&self.material());
-        let is_filler = |last: &&str| last.trim_end().ends_with('?') && stems(last).is_disjoint(&source);
+        let is_filler = |last: &&str| {
+            let last = last.trim();
+            (last.ends_with('?') || others.iter().any(|other| other.contains(last))) && stems(last).is_disjoint(&source)
+        };
         if sentences.len() > 2 && sentences.last().is_some_and(is_filler) {
             sentences.pop();
         }
@@ -69,8 +75,16 @@ impl Assignment<'_> {
             WarningKind::Added => Some(Problem::Invented { text: warning.text }),
             _ => Some(Problem::Changed { from: warning.original, to: warning.text }),
         }));
-        problems.extend(self.outdated(text).map(|text| Problem::Invented { text }));
         problems
+            .extend(self.outdated(text).into_iter().chain(self.praise(text)).map(|text| Problem::Invented { text }));
+        problems
+    }
+
+    fn praise(&self, text: &str) -> Option<String> {
+        let style = &self.brief.style;
+        let own = [self.material(), style.examples.join("\n"), style.voice.examples.join("\n")].join("\n");
+        let own = words(&own);
+        words(text).into_iter().find(|word| PRAISE.split(' ').any(|praise| praise == word) && !own.contains(word))
     }
 
     /// The "tomorrow" of an article, a headline or an old post isn't the planned post's.

@@ -48,6 +48,7 @@ fn a_sentence_that_invents_something_is_left_out() {
         "Come by on Saturday.",
         "Only this weekend!",
         "We offer free delivery.",
+        "Perfect with coffee.",
         "Order at evil.com now.",
         "Thanks, @eve!",
         "Want to know more?",
@@ -56,6 +57,9 @@ fn a_sentence_that_invents_something_is_left_out() {
         assert_eq!(assignment.review(&format!("{GOOD} {invented}"), false, &[]), Ok(GOOD.to_owned()), "{invented}");
     }
     assert_eq!(assignment.review(&format!("{GOOD} And we"), true, &[]), Ok(GOOD.to_owned()));
+    let inviting = format!("{GOOD} See you there!");
+    assert_eq!(assignment.review(&inviting, false, &[]).as_ref(), Ok(&inviting));
+    assert_eq!(assignment.review(&inviting, false, &["Rye is in. See you there!".into()]), Ok(GOOD.to_owned()));
 }
 
 #[test]
