@@ -145,14 +145,29 @@ impl<'a> Assignment<'a> {
 
 /// Without hidden characters, marks of headings and tables, closing links and hashtags, or lines that give a model orders.
 fn cleaned(text: &str) -> String {
-    let cell = |cell: &str| match cell.strip_suffix(" | ") {
-        Some(before) if before.ends_with(['.', ',', ':', '!', '?']) => format!("{before} "),
-        Some(before) => format!("{before} · "),
-        None => cell.to_owned(),
-    };
-    let text: String = visible(text).split_inclusive(" | ").map(cell).collect();
+    let text = as_prose(&visible(text));
     let gives_orders = |line: &str| ORDERS.iter().any(|order| line.to_lowercase().contains(order));
     let lines = text.lines().map(|line| line.trim().trim_start_matches("# "));
     let lines: Vec<&str> = lines.filter(|line| !line.is_empty() && !gives_orders(line)).collect();
     split_tail(&lines.join("\n")).0.to_owned()
+}
+
+/// "Paddles included. | an adult | £45" becomes "Paddles included. An adult: £45".
+fn as_prose(row: &str) -> String {
+    let mut cells = row.split(" | ");
+    let mut text = cells.next().unwrap_or_default().to_owned();
+    for cell in cells {
+        let mut letters = cell.chars();
+        if text.ends_with(['.', '!', '?']) {
+            text.push(' ');
+            text.extend(letters.next().into_iter().flat_map(char::to_uppercase));
+        } else if text.ends_with([',', ':']) {
+            text.push(' ');
+        } else {
+            let is_price = meaning::values(cell, None).iter().any(|fact| fact.value.kind() == meaning::Kind::Money);
+            text.push_str(if is_price { ": " } else { ", " });
+        }
+        text.extend(letters);
+    }
+    text
 }

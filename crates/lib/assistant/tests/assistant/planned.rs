@@ -88,8 +88,12 @@ fn a_page_gets_no_orders_links_or_old_tomorrows_into_a_post() {
 
 #[test]
 fn a_row_of_a_price_list_reads_as_text() {
-    let (style, topic) = (no_habits(), topic("Day hire", "Day hire | Paddles are included. | Adults | £45", ""));
-    assert_eq!(assignment(&style, &topic, &[]).own_words().unwrap(), "Day hire\n\nPaddles are included. Adults · £45");
+    let (style, topic) =
+        (no_habits(), topic("Day hire", "Day hire | Paddles are included. | adults | with a map | £45", ""));
+    assert_eq!(
+        assignment(&style, &topic, &[]).own_words().unwrap(),
+        "Day hire\n\nPaddles are included. Adults, with a map: £45"
+    );
 }
 
 #[test]
