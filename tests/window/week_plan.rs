@@ -20,7 +20,8 @@ fn drafts(window: &Window) -> Vec<Value> {
 
 fn shows(window: &Window, selector: &str, count: usize) {
     let code = "return document.querySelectorAll(arguments[0]).length";
-    until_is(selector, &json!(count), PATIENCE, || window.script(code, &[json!(selector)]));
+    // a debug build takes a while to draw seven cards
+    until_is(selector, &json!(count), 3 * PATIENCE, || window.script(code, &[json!(selector)]));
 }
 
 fn is_focused(window: &Window, draft: &Value) {

@@ -78,7 +78,7 @@ pub fn NoDrafts(props: &Props) -> Html {
             <li>
                 <To route={Route::Post { post: draft.post }} class="card stack sm">
                     if let Some(image) = &draft.image { <span class="scheduled-picture"><Picture media={image.media} alt="" /></span> }
-                    <time>{ clock.moment(draft.at) }</time>
+                    <time title={clock.full(draft.at)}>{ texts.time.short_day(clock.local(draft.at).date(), clock.today()) }</time>
                     <bdi class="cut muted">{ title_of(draft) }</bdi>
                 </To>
             </li>
