@@ -11,7 +11,7 @@ waiting =
         [one] { $count } geplanter Entwurf wartet auf Sie.
        *[other] { $count } geplante Entwürfe warten auf Sie.
     }
-first-due = Erster Platz: { $when }.
+first-due = Erster Termin: { $when }.
 planned = Geplanter Entwurf
 planned-meaning = Von „Meine Woche planen“ vorgeschlagen. Er erscheint erst, wenn Sie ihn einplanen.
 schedule-all = Alle einplanen

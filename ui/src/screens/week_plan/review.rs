@@ -255,7 +255,9 @@ pub fn Review(props: &Props) -> Html {
     ];
     let day = |draft: &&PlannedDraftView| clock.local(draft.at).date();
     let days = drafts.first().map(day).zip(drafts.last().map(day));
-    let sub = html! { if let Some((first, last)) = days { { format!("{} · {}", texts.time.days(first, last), t.drafts(drafts.len())) } } };
+    let days =
+        days.map(|(first, last)| if first == last { texts.time.date(first) } else { texts.time.days(first, last) });
+    let sub = html! { if let Some(days) = days { { format!("{days} · {}", t.drafts(drafts.len())) } } };
     // an undo brings the drafts back, and then the result no longer holds
     let is_listed = |post: &PostId| drafts.iter().any(|draft| draft.post == *post);
     let result = scheduled.as_ref().filter(|(done, _)| !done.scheduled.iter().chain(&done.in_review).any(is_listed));
