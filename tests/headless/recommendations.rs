@@ -171,6 +171,7 @@ fn a_model_writes_the_draft_and_can_fail_or_be_cancelled() {
     let post = follow(&app, &of_kind("unused_idea"));
     assert_eq!(text(&post), "Good news: our spelt rolls are back.");
     assert_eq!((&post["draft"]["title"], &post["draft"]["assisted_by"]["tiny"]), (&json!("Spelt rolls"), &json!(1)));
+    assert_eq!(post["draft"]["targets"].as_array().unwrap().len(), 1, "it goes to the only persona's account");
     model.will_say(&["Come and see our stall at the market."]);
     assert_eq!(text(&follow(&app, &of_kind("empty_slot"))), "Come and see our stall at the market.");
     // no answer is scripted, so the model fails

@@ -37,10 +37,12 @@ fn about(kind: TopicKind, title: &str, text: &str, link: &str) -> Topic {
 /// The unsaved draft, in its source's words.
 #[boxed::boxed]
 pub async fn start(call: &Call, recommendation: &Recommendation) -> Result<(Draft, About), ApiError> {
+    // the chosen persona or the only one, so that the draft has a voice and accounts
+    let usual = draft_for(call, None, &[]).await?.persona;
     Ok(match recommendation.subject.clone() {
         Subject::RisingTopic { trend: key, .. } => {
             let trend = list::trend(&call.engine, call.persona(), &key).await?;
-            let draft = trend_draft(call, &trend, &DraftTrend { trend: key, audience: None, persona: None }).await?;
+            let draft = trend_draft(call, &trend, &DraftTrend { trend: key, audience: None, persona: usual }).await?;
             let headlines = trend.examples.iter().map(|example| example.title.as_str());
             let text = [trend.about.as_str()].into_iter().chain(headlines).collect::<Vec<_>>().join("\n");
             (draft, About::Topic(Box::new(about(TopicKind::Trend, &trend.title, text.trim(), ""))))
@@ -50,7 +52,7 @@ pub async fn start(call: &Call, recommendation: &Recommendation) -> Result<(Draf
                 return Err(Reject::NotFound.into());
             };
             let topic = about(TopicKind::Idea, &idea.text.title, &idea.text.note, &idea.text.link);
-            (idea_draft(call, &idea, None).await?, About::Topic(Box::new(Topic { idea: Some(id), ..topic })))
+            (idea_draft(call, &idea, usual).await?, About::Topic(Box::new(Topic { idea: Some(id), ..topic })))
         }
         Subject::EmptySlot { slot } => (draft_for(call, slot.persona, &slot.accounts).await?, About::Anything),
         Subject::SilentAccount { account } => (draft_for(call, None, &[account]).await?, About::Anything),
