@@ -50,7 +50,7 @@ pub(crate) fn short_name(cell: &str) -> &str {
     let is_tag = |tag: &str| words(tag).iter().all(|word| word.is(Class::Variant));
     let name =
         name.split_once(':').filter(|(tag, rest)| is_tag(tag) && !rest.is_empty()).map_or(name, |(_, rest)| rest);
-    let ends = [" /", "/ ", " (", " – ", " - ", " — "].into_iter().filter_map(|mark| name.find(mark));
+    let ends = [": ", " /", "/ ", " (", " – ", " - ", " — "].into_iter().filter_map(|mark| name.find(mark));
     slice(name, 0..ends.min().unwrap_or(name.len())).trim_matches([' ', '*', ':', '.', '…'])
 }
 
@@ -76,7 +76,7 @@ impl Item {
         let is_end = |word: &Word| word.span.start > 0 && word.is_any(&[Class::Preposition, Class::With]);
         let core = slice(name, 0..words(name).into_iter().find(is_end).map_or(name.len(), |word| word.span.start));
         let rest =
-            first.split_once(name).map_or("", |(_, rest)| rest.trim_start_matches([' ', '/', '(', '–', '-', '—']));
+            first.split_once(name).map_or("", |(_, rest)| rest.trim_start_matches([' ', ':', '/', '(', '–', '-', '—']));
         let aliases =
             cells.clone().take(2).chain([rest, above, &passage.heading]).map(|text| name_of(short_name(text)));
         let known = cells.chain([first, above, &passage.heading]).flat_map(words).filter(Word::is_name);

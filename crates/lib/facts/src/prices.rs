@@ -201,9 +201,9 @@ fn grouped(parts: &[(String, bool)]) -> Vec<Vec<String>> {
             let text = text.trim_matches([' ', '/', '*', ':', '•']).trim_start_matches(['-', '–', '—', ' ']);
             let is_number = !is_price && Some(at) < label && !text.contains(char::is_alphabetic);
             match is_price {
-                true => cells.push(text.trim_end_matches([',', ';']).to_owned()),
+                true => cells.push(text.trim_end_matches([',', ';', '.']).to_owned()),
                 false if is_number => cells.push(format!("#{}", text.trim_end_matches(['.', ')']))),
-                false => cells.push(text.trim_end_matches(['-', '–', '—', ' ']).to_owned()),
+                false => cells.push(text.trim_end_matches([',', '-', '–', '—', ' ']).to_owned()),
             }
         }
         let label = label.map(|at| cells.remove(at)).unwrap_or_default();
