@@ -28,6 +28,8 @@ impl Shots {
         self.take("today", "light");
         window.show("#/calendar", ".day .ev");
         self.take("calendar", "dark");
+        window.show("#/calendar/plan", ".planned-post img");
+        self.take("week-plan", "light");
         window.show("#/approvals", "#approve");
         self.take("approvals", "light");
         window.show("#/insights", ".insights");
