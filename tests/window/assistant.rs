@@ -195,6 +195,8 @@ fn review_suggestions(window: &Window, model: &ScriptedModel) {
 
     model.will_say(&["Our bakery is open again.\n\nThere is fresh bread for everyone."]);
     window.command("Assistant: Make a thread");
+    // the last suggestion has the same line about what was checked
+    window.find("//*[@id='assistant-results'][contains(., 'There')]");
     window.see("Checked: length, links");
     window.press(&[key::ALT, "y"]);
     until_is("the first part", &"Our bakery is open again.".to_owned(), PATIENCE, || text(window));
