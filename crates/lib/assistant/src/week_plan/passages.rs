@@ -131,23 +131,25 @@ fn lead(text: &str, language: &str) -> String {
     label.unwrap_or(sentence).trim_end_matches('.').to_owned()
 }
 
-/// A table's row without the title's cell: its sentences, and then each other cell on a line.
+/// A row's cells as lines, without the title's. A lowercase cell goes on with the one before it.
 fn readable(text: &str, title: &str) -> String {
     let text = text.replace(" | ", " · ");
     if !text.contains(" · ") {
         return text;
     }
-    let cells = text.split(" · ").map(str::trim).filter(|cell| !cell.is_empty() && *cell != title);
-    let (sentences, values): (Vec<_>, Vec<_>) =
-        cells.partition(|cell| cell.ends_with(['.', '!', '?']) && cell.split_whitespace().count() > 3);
-    let values = match values.as_slice() {
-        // "a slice", "£4.20"
-        [unit, price] if unit.starts_with(char::is_lowercase) && unit.split_whitespace().count() <= 2 => {
-            format!("{price} {unit}")
+    let mut lines = Vec::<String>::new();
+    for cell in text.split(" · ").map(str::trim).filter(|cell| !cell.is_empty() && *cell != title) {
+        let is_lowercase = |text: &str| text.starts_with(char::is_lowercase);
+        match lines.last_mut() {
+            Some(last) if is_lowercase(cell) && !last.ends_with(['.', '!', '?']) => *last = format!("{last}, {cell}"),
+            // "a slice", "£4.20"
+            Some(unit) if is_lowercase(unit) && unit.split_whitespace().count() <= 2 => {
+                *unit = format!("{cell} {unit}")
+            }
+            _ => lines.push(cell.to_owned()),
         }
-        all => all.join("\n"),
-    };
-    format!("{}\n{values}", sentences.join(" ")).trim().to_owned()
+    }
+    lines.join("\n")
 }
 
 fn candidate(title: &str, lines: &[Line<'_>], last: Option<Date>, language: &str, day: Date) -> Option<Candidate> {

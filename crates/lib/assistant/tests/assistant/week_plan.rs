@@ -97,6 +97,19 @@ fn each_item_of_a_list_is_a_topic_with_only_its_own_words() {
     );
 }
 
+#[test]
+fn a_row_reads_as_lines_in_its_own_order() {
+    let text = |row| {
+        let item = Excerpt { name: Some("Tart"), ..excerpt("Cakes", row) };
+        from_facts(&[item], "en", TODAY).remove(0).topic.source.text
+    };
+    assert_eq!(
+        text("Tart · Baked to order · from £20 · Please call us first."),
+        "Baked to order, from £20\nPlease call us first."
+    );
+    assert_eq!(text("Tart · Made with plums. · a slice · £4"), "Made with plums.\n£4 a slice");
+}
+
 fn facts() -> Vec<Candidate> {
     vec![
         fact("Leek soup", "With potato, cream and chives."),
