@@ -103,6 +103,8 @@ fn days_and_names_in_the_users_words_pick_what_is_read_and_moved() {
 
     let guess = scene.chat("How many followers?", &[("search_facts", json!({ "query": "followers" }))], &["None."]);
     assert_eq!(column(&guess["read"], "tool"), json!(["get_insights"]));
+    let guess = scene.chat("What is on next week?", &[("find_posts", json!({ "status": "any" }))], &["A lot."]);
+    assert_eq!(column(&guess["read"], "tool"), json!(["get_calendar"]));
 
     let moved = |question, post: &str, to: &str| {
         scene.chat(question, &[("move_post", json!({ "post": post, "to": to }))], &["OK"])

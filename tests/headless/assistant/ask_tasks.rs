@@ -91,7 +91,10 @@ fn tasks(scene: &Scene) -> Vec<(String, Check)> {
         task("What's going out tomorrow?", says(&tomorrow, &titles(day(2), day(6), &[]))),
         task(
             "What does Wholesale have planned next week?",
-            says(&titles(monday, sunday, &[&wholesale]), &titles(monday, sunday, &[&shop, &founder])),
+            says(
+                &titles(monday, sunday, &[&wholesale]),
+                &[titles(monday, sunday, &[&shop, &founder]), titles(sunday + 1.day(), day(30), &[])].concat(),
+            ),
         ),
         task("Which posts are waiting for approval?", says(&["Guji is here", "brew Guji", "hiring", "Latte art"], &[])),
         task("Did any post fail to go out?", says(&["Bring your own cup"], &[])),

@@ -61,9 +61,9 @@ pub(super) fn note(evidence: &mut Evidence, used: &ToolUse) {
 impl Session<'_> {
     /// The result for the model, of about `room` bytes at most. A failure is a result too, so that the model can try again.
     pub(super) async fn run(&mut self, call: &ToolCall, room: usize) -> String {
-        let tool = offer::find(&call.name).map(|tool| self.meant(tool));
         let arguments = call.arguments().filter(|arguments| json!(arguments).to_string().len() <= ARGUMENTS_MAX);
         let arguments = arguments.map(Arguments);
+        let tool = offer::find(&call.name).map(|tool| self.meant(tool, arguments.as_ref()));
         let subject = match (tool, &arguments) {
             (Some(_), Some(arguments)) => arguments.all(&SUBJECT).join(" – "),
             _ if call.name == offer::DECLINE => String::new(),
@@ -101,15 +101,18 @@ impl Session<'_> {
         result
     }
 
-    /// A small model falls back on the facts or the calendar when it is unsure. The question's own words know better.
-    fn meant(&self, tool: Tool) -> Tool {
-        let is_guess = match tool {
-            Tool::SearchFacts => true,
-            Tool::GetCalendar => dates::days(&self.turn.question, self.today, Direction::Future).is_none(),
-            _ => false,
-        };
-        let named = SUBJECTS.into_iter().find(|(_, words)| self.mentions(words));
-        named.filter(|_| is_guess && self.size.is_small && self.request == 1).map_or(tool, |(named, _)| named)
+    /// When it is unsure, a small model falls back on the facts, the calendar or all posts. The question's own words know better.
+    fn meant(&self, tool: Tool, arguments: Option<&Arguments>) -> Tool {
+        let names_days = dates::days(&self.turn.question, self.today, Direction::Future).is_some();
+        let wants_all = arguments.is_some_and(|arguments| arguments.all(&["status", "text"]) == ["any"]);
+        let named = SUBJECTS.into_iter().find(|(_, words)| self.mentions(words)).map(|(named, _)| named);
+        match tool {
+            _ if !self.size.is_small || self.request > 1 => tool,
+            Tool::SearchFacts => named.unwrap_or(tool),
+            Tool::GetCalendar if !names_days => named.unwrap_or(tool),
+            Tool::FindPosts if wants_all && names_days => named.unwrap_or(Tool::GetCalendar),
+            _ => tool,
+        }
     }
 
     async fn result(&mut self, tool: Tool, arguments: &Arguments) -> Result<Listing, ApiError> {

@@ -19,6 +19,12 @@ const RANKS: [(Sort, &str); 4] = [
     (Sort::Replies, "replies comments antworten kommentare comentar comentár commentaire"),
 ];
 
+/// The beginnings of words.
+const POSTS: &str = "post beitr publica";
+const WEAKEST: &str = "worst weak least flop bad poor schlecht schwach peor pire moins pior";
+const ACCOUNTS: &str = "network account channel platform follower netzwerk kont kanal plattform red cuenta seguidor réseau compte abonné conta";
+const PERSONAS: &str = "persona client brand kund marke identidad marca marque";
+
 /// A figure that no network reported is left out.
 fn figures(all: &[(Option<u64>, &str)]) -> String {
     Vec::from_iter(all.iter().filter_map(|(count, name)| Some(format!("{} {name}", (*count)?)))).join(", ")
@@ -93,10 +99,16 @@ impl Session<'_> {
             Row { group: group.to_owned(), text, detail }
         };
         let top = if self.size.is_small { 3 } else { 5 };
-        let mut rows = Vec::from_iter(found.best.iter().take(top).map(|one| post("Best posts, the best first", one)));
-        rows.extend(found.worst.iter().take(top - 2).map(|one| post("Weakest", one)));
+        // a small model mixes the lists up, so it gets only those that the question is about
+        let wants = |words: &str| !self.size.is_small || self.mentions(words);
+        let compares = scope.accounts.len() > 1 || scope.personas.len() > 1;
+        let (with_accounts, with_personas) = (compares || wants(ACCOUNTS), compares || wants(PERSONAS));
+        let with_best = wants(POSTS) || !self.mentions(ACCOUNTS);
+        let best = found.best.iter().filter(|_| with_best).take(top);
+        let mut rows = Vec::from_iter(best.map(|one| post("Best posts, the best first", one)));
+        rows.extend(found.worst.iter().filter(|_| wants(WEAKEST)).take(top).map(|one| post("Weakest", one)));
         let row = |group: &str, text: String| Row { group: group.to_owned(), text, ..Row::default() };
-        for account in found.by_account.iter().filter(|_| found.by_account.len() > 1) {
+        for account in found.by_account.iter().filter(|_| with_accounts && found.by_account.len() > 1) {
             let has_twin =
                 found.by_account.iter().any(|other| other.network == account.network && other.key != account.key);
             let name = if has_twin { format!(" {}", account.name) } else { String::new() };
@@ -107,7 +119,9 @@ impl Session<'_> {
             let counts = Vec::from_iter(counts.into_iter().flatten()).join(", ");
             rows.push(row("Accounts, the best first", format!("{}{name}: {counts}", account.network.name())));
         }
-        for group in found.by_persona.iter().filter(|_| found.by_persona.len() > 1 && scope.personas.len() != 1) {
+        for group in
+            found.by_persona.iter().filter(|_| with_personas && found.by_persona.len() > 1 && scope.personas.len() != 1)
+        {
             let count = figures(&[(group.summary.engagements, "engagements")]);
             rows.push(row("Personas", format!("{}: {count}", group.name)));
         }
