@@ -20,7 +20,7 @@ const SUBJECT: [&str; 9] = ["url", "query", "status", "text", "title", "post", "
 /// Tools, and the beginnings of words that only they have an answer about.
 const SUBJECTS: [(Tool, &str); 3] = [
     (Tool::GetInsights, "follower engagement views likes clicks impressions reichweite aufrufe seguidor abonné"),
-    (Tool::GetInbox, "inbox complain posteingang beschwerde queja plainte reclamaç"),
+    (Tool::GetInbox, "inbox complain unanswered answer posteingang unbeantwortet beschwerde queja plainte reclamaç"),
     (Tool::FindPosts, "approval unapproved fail drafts freigabe fehlgeschlagen aprobaci approbation aprovaç"),
 ];
 const BAD_DAY: &str = "Write the day as the user did, such as \"Friday\" or \"next week\", or as YYYY-MM-DD.";
@@ -101,7 +101,7 @@ impl Session<'_> {
         result
     }
 
-    /// When it is unsure, a small model falls back on the facts, the calendar or all posts. The question's own words know better.
+    /// When it is unsure, a small model falls back on a tool that fits anything. The question's own words know better.
     fn meant(&self, tool: Tool, arguments: Option<&Arguments>) -> Tool {
         let names_days = dates::days(&self.turn.question, self.today, Direction::Future).is_some();
         let wants_all = arguments.is_some_and(|arguments| arguments.all(&["status", "text"]) == ["any"]);
@@ -109,7 +109,7 @@ impl Session<'_> {
         match tool {
             _ if !self.size.is_small || self.request > 1 => tool,
             Tool::SearchFacts => named.unwrap_or(tool),
-            Tool::GetCalendar if !names_days => named.unwrap_or(tool),
+            Tool::GetCalendar | Tool::GetInsights if !names_days => named.unwrap_or(tool),
             Tool::FindPosts if wants_all && names_days => named.unwrap_or(Tool::GetCalendar),
             _ => tool,
         }

@@ -17,12 +17,13 @@ use crate::facts::search::facts_about;
 
 const PASSAGES: usize = 4;
 const CONVERSATIONS_MAX: u32 = 1_000;
-const CATEGORIES: [(Category, &str); 5] = [
-    (Category::Complaint, "Complaints"),
-    (Category::NeedsAnswer, "Questions that need an answer"),
-    (Category::Other, "Other messages"),
-    (Category::Praise, "Praise"),
-    (Category::Spam, "Spam"),
+/// Each with its heading, and the beginnings of words that ask for it.
+const CATEGORIES: [(Category, &str, &str); 5] = [
+    (Category::Complaint, "Complaints", "complain unhappy answer unanswered beschwerde queja plainte reclamaç"),
+    (Category::NeedsAnswer, "Questions that need an answer", "question answer unanswered frage pregunta pergunta"),
+    (Category::Other, "Other messages", "answer unanswered"),
+    (Category::Praise, "Praise", "praise compliment lob elogio"),
+    (Category::Spam, "Spam", "spam"),
 ];
 
 impl Session<'_> {
@@ -34,8 +35,15 @@ impl Session<'_> {
         let is_shown = |one: &&Conversation| self.tools.shows(None, &[one.account]) && scope.has(None, &[one.account]);
         let open = Vec::from_iter(page.conversations.iter().filter(is_shown));
         let mut rows = Vec::new();
-        for (category, name) in CATEGORIES {
+        // a small model recites whatever it is given
+        let is_narrow = self.size.is_small && CATEGORIES.iter().any(|(.., words)| self.mentions(words));
+        let mut counts = String::new();
+        for (category, name, words) in CATEGORIES {
             let all = Vec::from_iter(open.iter().filter(|one| one.category == category));
+            if is_narrow && !self.mentions(words) {
+                continue;
+            }
+            counts += &format!(" {name}: {}.", all.len());
             rows.extend(all.iter().map(|one| {
                 let (who, network) = (cut(one.author.shown(), 40), one.network.name());
                 let text = match one.kind {
@@ -43,12 +51,12 @@ impl Session<'_> {
                     _ => format!("{who} on {network}: \"{}\"", cut(&one.text, 2 * self.size.excerpt)),
                 };
                 let detail = if self.size.is_small { String::new() } else { format!(" ({})", self.moment(one.at)) };
-                Row { group: format!("{name} ({})", all.len()), text, detail }
+                Row { group: name.to_owned(), text, detail }
             }));
         }
         let (least, count) =
             (if page.next.is_some() { "at least " } else { "" }, counted(open.len(), "open conversation"));
-        Ok(Listing::new(format!("Inbox{}: {least}{count}.", scope.label()), rows))
+        Ok(Listing::new(format!("Inbox{}: {least}{count}.{counts}", scope.label()), rows))
     }
 
     pub(super) async fn passages(&self, persona: &Persona, about: &str) -> Result<Vec<Row>, ApiError> {
