@@ -154,7 +154,7 @@ fn a_model_that_fails_or_is_cancelled_loses_nothing_and_goes_on_later() {
     );
     assert_eq!(stored(&scene.laptop, &now[1])["draft"]["assisted_by"], json!({ "tiny": 1 }));
 
-    let reworded = format!("Have you met it yet? {}", week[0]["topic"]["source"]["text"].as_str().unwrap());
+    let reworded = format!("Have you met our {} yet? Ask us about it.", title(&week[0]).to_lowercase());
     scene.model.will_say(&[&reworded]);
     let replaced = scene.ask("replace_planned_draft", json!({ "post": week[0]["post"], "with": "wording" }));
     assert!(drafts(&scene.laptop)[0]["text"].as_str().unwrap().starts_with("Have you met"));
@@ -224,13 +224,14 @@ fn it_learns_from_edits_tells_the_model_and_forgets() {
     plan(&scene.laptop);
     let week = drafts(&scene.laptop);
     scene.choose("tiny");
-    scene.model.will(week.iter().map(|draft| Reply::text(&answer(draft, "Simply delightful."))));
+    let praised = |draft: &Value| answer(draft, "").replace("is waiting", "is delightful and waiting");
+    scene.model.will(week.iter().map(|draft| Reply::text(&praised(draft))));
     assert_eq!(plan(&scene.laptop)["written"], 3);
     let lessons = || scene.ask("list_plan_lessons", json!({}));
     let word = || list(&lessons()["lessons"]).iter().find(|one| one["key"] == "word:delightful").cloned();
     for draft in &week {
         assert_eq!(word(), None);
-        edit(&scene.laptop, draft, &answer(draft, "Simply good."));
+        edit(&scene.laptop, draft, &answer(draft, ""));
         scene.ask("keep_planned_draft", json!({ "post": draft["post"], "kept": true }));
     }
     assert_eq!(word().unwrap()["sentence"], "Avoid “delightful”. You removed it from 3 of 3 posts.");
