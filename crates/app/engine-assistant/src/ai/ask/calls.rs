@@ -98,7 +98,7 @@ impl Session<'_> {
         if !ok || !is_change {
             self.turn.read.push(used);
         }
-        result
+        if ok && !is_change && self.size.is_small { format!("{result}{}", self.reminder()) } else { result }
     }
 
     /// When it is unsure, a small model falls back on a tool that fits anything. The question's own words know better.

@@ -22,6 +22,20 @@ pub(super) const NOTHING_HAPPENED: &str = "Nothing was changed, because you call
     call its tool now, or decline. Otherwise answer again.";
 
 impl Session<'_> {
+    /// Follows a result, after which a small model has forgotten the question and its language.
+    pub(super) fn reminder(&self) -> String {
+        let question = &self.turn.question;
+        let language = match meaning::Text::new(question, None).language() {
+            _ if question.split_whitespace().count() < 4 => "",
+            "de" => ", in German",
+            "es" => ", in Spanish",
+            "fr" => ", in French",
+            "pt" => ", in Portuguese",
+            _ => "",
+        };
+        format!("\n\nThe user asked{language}: {}", cut(question, 200))
+    }
+
     /// The messages of the first request. Earlier turns are quoted without their tool calls: as messages of their own, they
     /// would teach a small model to answer without tools.
     pub(super) fn opening(&mut self, chat: &[ChatTurn]) -> Vec<Message> {
