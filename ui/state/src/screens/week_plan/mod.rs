@@ -12,13 +12,13 @@ pub const PLAN_WEEK: Shortcut = Shortcut::new(Route::Ideas, "p", |t| t.assistant
 
 pub const NEXT: Shortcut = Shortcut::new(Route::WeekPlan, "j", |t| t.week_plan.next()).step();
 pub const PREVIOUS: Shortcut = Shortcut::new(Route::WeekPlan, "k", |t| t.week_plan.previous()).step();
-pub const RIGHT: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowRight", |t| t.week_plan.next()).step();
-pub const LEFT: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowLeft", |t| t.week_plan.previous()).step();
+pub const RIGHT: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowRight", |t| t.cards.right()).step();
+pub const LEFT: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowLeft", |t| t.cards.left()).step();
 pub const DOWN: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowDown", |t| t.week_plan.below()).step();
 pub const UP: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowUp", |t| t.week_plan.above()).step();
 pub const KEEP: Shortcut = Shortcut::new(Route::WeekPlan, "a", |t| t.week_plan.keep());
 pub const EDIT: Shortcut = Shortcut::new(Route::WeekPlan, "e", |t| t.week_plan.edit());
-pub const OPEN: Shortcut = Shortcut::new(Route::WeekPlan, "Enter", |t| t.week_plan.edit()).step();
+pub const OPEN: Shortcut = Shortcut::new(Route::WeekPlan, "Enter", |t| t.ideas.open_post()).step();
 pub const REWRITE: Shortcut = Shortcut::new(Route::WeekPlan, "r", |t| t.week_plan.rewrite());
 pub const ANOTHER: Shortcut = Shortcut::new(Route::WeekPlan, "n", |t| t.week_plan.another());
 pub const DISCARD: Shortcut = Shortcut::new(Route::WeekPlan, "Delete", |t| t.week_plan.discard());
