@@ -77,7 +77,27 @@ impl Assignment<'_> {
         }));
         problems
             .extend(self.outdated(text).into_iter().chain(self.praise(text)).map(|text| Problem::Invented { text }));
+        problems.extend(self.reworded_percentage(text));
         problems
+    }
+
+    /// "50% of its price" and "50% off" are different offers, so a percentage keeps the word that follows it.
+    fn reworded_percentage(&self, text: &str) -> Option<Problem> {
+        let percentages = |text: &str| -> Vec<(Value, String)> {
+            let found = meaning::values(text, None).into_iter().filter(|fact| fact.value.kind() == Kind::Percent);
+            let with_word = found.filter_map(|fact| {
+                let next = text.get(fact.span.end..)?.strip_prefix(' ')?.split_whitespace().next()?;
+                Some((fact.value, words(next).into_iter().next()?))
+            });
+            with_word.collect()
+        };
+        let source = percentages(&self.material());
+        percentages(text).into_iter().find_map(|(value, to)| {
+            let same: Vec<&String> =
+                source.iter().filter(|(old, _)| old.agrees(&value)).map(|(_, word)| word).collect();
+            let from = (*same.first().filter(|_| !same.contains(&&to))?).clone();
+            Some(Problem::Changed { from, to })
+        })
     }
 
     fn praise(&self, text: &str) -> Option<String> {
