@@ -21,6 +21,8 @@ const SENTENCE_CANDIDATES: usize = 3;
 const SIMILAR_AMOUNT: f64 = 0.6;
 /// A word that more items have in their names, such as "pizza", names none of them.
 const SIMILAR_ITEMS_MAX: usize = 3;
+/// With fewer words in common, a sentence may be about something else.
+const QUOTED_NAMES_MIN: usize = 3;
 /// Edited passages that are looked at for replaced values.
 const EDITS_MAX: usize = 500;
 
@@ -69,7 +71,8 @@ impl Index {
     fn check_plain(&self, text: &str) -> Vec<Conflict<'_>> {
         let (stated, sentences, words) = (Statements::of_post(text), meaning::sentences(text), words(text));
         let post = Post { text, words: &words };
-        let mut conflicts: Vec<_> = stated.claims.iter().filter_map(|claim| self.wrong_value(&post, claim)).collect();
+        let wrong = |claim| self.wrong_value(&post, claim).filter(|_| !self.is_quoted(text, &sentences, claim));
+        let mut conflicts: Vec<_> = stated.claims.iter().filter_map(wrong).collect();
         if !stated.hours.is_empty() {
             let passages = self.candidates(std::iter::once(HOURS_TERM), HOURS_CANDIDATES, |_| true).into_iter();
             let known: Vec<_> = passages
@@ -91,6 +94,31 @@ impl Index {
             }
         }
         conflicts
+    }
+
+    /// Whether the claim's sentence repeats a paragraph that has this value and no other of its kind. Its subject may be only "it".
+    fn is_quoted(&self, text: &str, sentences: &[Range<usize>], claim: &Claim) -> bool {
+        let Some(sentence) = sentences.iter().find(|sentence| sentence.contains(&claim.span.start)) else {
+            return false;
+        };
+        let names = |text: &str| -> BTreeSet<String> {
+            words(text)
+                .iter()
+                .filter(|word| word.is_name() && !has_digit(&word.stem))
+                .map(|word| word.stem.clone())
+                .collect()
+        };
+        let named = names(slice(text, sentence.clone()));
+        let passages =
+            self.candidates(named.iter().map(String::as_str), SENTENCE_CANDIDATES, |passage| !passage.is_row);
+        named.len() >= QUOTED_NAMES_MIN
+            && passages.into_iter().any(|passage| {
+                let mut facts =
+                    self.statements(passage).claims.iter().filter(|fact| fact.kind == claim.kind).peekable();
+                facts.peek().is_some()
+                    && facts.all(|fact| claim.agrees(&fact.value))
+                    && named.is_subset(&names(&passage.text))
+            })
     }
 
     fn wrong_value(&self, post: &Post<'_>, claim: &Claim) -> Option<Conflict<'_>> {
