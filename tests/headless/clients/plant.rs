@@ -32,10 +32,10 @@ pub struct Gym {
     suffix: &'static str,
 }
 
-/// Leaves out handles, hashtags, and text that must go out as it was approved.
+/// Leaves out handles, hashtags, URLs, and text that must go out as it was approved.
 fn append(value: &mut Value, suffix: &str) {
     let takes_it = |kind: &str| {
-        !kind.contains('.') && !["trend", "competitor", "scheduled", "recurring", "imported"].contains(&kind)
+        !kind.contains('.') && !["trend", "competitor", "scheduled", "recurring", "imported", "website"].contains(&kind)
     };
     match value {
         Value::String(text) => {
