@@ -38,7 +38,7 @@ const RULES: &[Rule] = &[
     Rule { package: "migrations", ours: &[], never: &[], never_below: &["tauri", "reqwest"] },
     Rule {
         package: "store",
-        ours: &["boxed", "domain", "encryption", "migrations"],
+        ours: &["boxed", "disk", "domain", "encryption", "migrations"],
         never: &[],
         never_below: &["tauri", "reqwest"],
     },
@@ -57,7 +57,7 @@ const RULES: &[Rule] = &[
     Rule { package: "resizer", ours: &[], never: &[], never_below: PURE },
     Rule { package: "imaging", ours: &["resizer", "subprocess"], never: &[], never_below: PURE },
     Rule { package: "encoder", ours: &[], never: &[], never_below: PURE },
-    Rule { package: "encryption", ours: &[], never: STORAGE, never_below: &["tokio"] },
+    Rule { package: "encryption", ours: &["disk"], never: STORAGE, never_below: &["tokio"] },
     Rule { package: "tabular", ours: &[], never: &[], never_below: PURE },
     Rule { package: "facts", ours: &["html-tokens", "meaning", "tabular"], never: &[], never_below: PURE },
     Rule { package: "video", ours: &["contract", "domain"], never: &[], never_below: PURE },
@@ -65,7 +65,7 @@ const RULES: &[Rule] = &[
     Rule { package: "analytics", ours: &["contract", "domain", "locale"], never: &[], never_below: PURE },
     Rule {
         package: "assistant",
-        ours: &["facts", "boxed", "domain", "egress", "meaning", "subprocess"],
+        ours: &["facts", "boxed", "disk", "domain", "egress", "meaning", "subprocess"],
         never: &["reqwest", "hyper"],
         never_below: &["tauri", "sea-orm"],
     },
@@ -112,6 +112,7 @@ const RULES: &[Rule] = &[
             "meaning",
             "trends",
             "website",
+            "disk",
             "subprocess",
             "locale",
             "network-texts",
@@ -125,6 +126,7 @@ const RULES: &[Rule] = &[
             "boxed",
             "background",
             "charts",
+            "disk",
             "domain",
             "wire",
             "ledger",
@@ -157,7 +159,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "adapters",
-        ours: &["domain", "engine", "networks", "remote", "egress", "assistant", "subprocess"],
+        ours: &["domain", "engine", "networks", "remote", "egress", "assistant", "disk", "subprocess"],
         never: STORAGE,
         never_below: &["tauri"],
     },
@@ -169,7 +171,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "sendoff-cli",
-        ours: &["domain", "contract", "engine", "adapters", "network-texts", "plugin-host", "subprocess"],
+        ours: &["domain", "contract", "engine", "adapters", "network-texts", "plugin-host", "background", "subprocess"],
         never: &["sea-orm", "sqlx", "libsqlite3-sys", "reqwest", "keyring"],
         never_below: &["tauri"],
     },
@@ -188,6 +190,7 @@ const RULES: &[Rule] = &[
     },
     Rule { package: "fakes", ours: &["suite"], never: &[], never_below: &["tauri"] },
     Rule { package: "suite", ours: &[], never: &[], never_below: PURE },
+    Rule { package: "disk", ours: &[], never: &[], never_below: PURE },
     Rule { package: "subprocess", ours: &[], never: &[], never_below: PURE },
     Rule { package: "xtask", ours: &["locale-source"], never: &[], never_below: &["tauri"] },
 ];
