@@ -14,6 +14,7 @@ use crate::extract::Json;
 use crate::id;
 use crate::people::line;
 use crate::policy::Signed;
+use crate::rest::caller::Membership;
 
 /// Organisations of one person that are listed.
 const LISTED_MAX: i64 = 200;
@@ -118,13 +119,8 @@ pub(crate) async fn all(database: &Database) -> Result<Vec<OrganisationId>, sqlx
     Ok(ids.into_iter().map(OrganisationId::new).collect())
 }
 
-/// What the ledger says of the person's place in an organisation; `None` if they have none.
+/// The person's place in an organisation, or `None`. It takes one read, because the organisation may be deleted between two.
 async fn mine(app: &App, organisation: OrganisationId, person: PersonId) -> Result<Option<Mine>, Error> {
-    let member = match app.ledger.member(organisation, person).await {
-        Ok(member) => member,
-        Err(wire::Fault::AccessRevoked) => return Ok(None),
-        Err(fault) => return Err(refused(&fault)),
-    };
-    let name = app.ledger.organisation(organisation).await.map_err(|fault| refused(&fault))?.name;
-    Ok(Some(Mine { id: organisation.uuid(), name, role: member.role }))
+    let membership = Membership::of(app, organisation, person).await?;
+    Ok(membership.map(|found| Mine { id: organisation.uuid(), name: found.organisation.name, role: found.member.role }))
 }

@@ -1,11 +1,11 @@
 //! Organisations over HTTP: founding, inviting, and two members who sync.
 
 use base64::Engine as _;
-use domain::Mutation;
-use domain::id::{PersonaId, PostId};
+use domain::id::{OrganisationId, PersonaId, PostId};
 use domain::mutation::Since;
 use domain::people::PersonaText;
 use domain::post::{Content, Draft};
+use domain::{Key, Mutation};
 use jiff::Timestamp;
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -126,6 +126,17 @@ both!(two_members_write_one_post_and_both_find_both, |store| {
         let cursor = lines.last().unwrap()["end"]["cursor"].as_str().unwrap();
         assert_eq!(pull(&stage, who, client, Some(cursor)).await.1["rows"], json!([]));
     }
+});
+
+both!(an_organisation_that_is_deleted_while_it_is_listed_is_left_out, |store| {
+    let stage = Stage::new(store).await;
+    let Some(ada) = stage.register(&address("ada"), PASSWORD).await else { return };
+    found(&stage, &ada).await;
+    // what two reads would see with a deletion between them: the member, but no organisation
+    let kind = wire::hash::kind_of(Key::Organisation(OrganisationId::new(ORG.parse().unwrap())));
+    crate::verify::tampers(&stage, &format!("DELETE FROM ledger_row WHERE kind = {kind}")).await;
+    let listed = stage.call(Method::GET, "/v1/orgs", Some(&ada.access), None).await;
+    assert_eq!(listed, (200, json!({ "organisations": [] })));
 });
 
 both!(who_is_removed_is_told_at_once_and_leaves_what_was_not_sent, |store| {
