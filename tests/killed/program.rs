@@ -17,6 +17,8 @@ pub struct Program {
     child: Child,
     begun: Instant,
     serving: mpsc::Receiver<()>,
+    /// How long its start took. It logs "serving" only once.
+    started_in: Option<Duration>,
     /// Reads what it logs all the time, or it would wait for a full pipe.
     log: Option<JoinHandle<Vec<String>>>,
 }
@@ -44,16 +46,18 @@ impl Program {
             }
             all
         });
-        Self { child, begun, serving, log: Some(log) }
+        Self { child, begun, serving, started_in: None, log: Some(log) }
     }
 
     /// Waits until it serves; answers how long that took from the start of the process on.
     pub fn serves(&mut self) -> Duration {
-        if self.serving.recv_timeout(PATIENCE).is_err() {
+        if self.started_in.is_none()
+            && let Err(error) = self.serving.recv_timeout(PATIENCE)
+        {
             let _ = self.child.kill();
-            panic!("it does not serve: {:#?}", self.end());
+            panic!("it does not serve ({error}): {:#?}", self.end());
         }
-        self.begun.elapsed()
+        *self.started_in.get_or_insert(self.begun.elapsed())
     }
 
     /// SIGKILL; answers what it had logged.
