@@ -147,7 +147,7 @@ pub fn run(mut programs: Vec<Program>, on_desktop: bool, prepare: impl Fn(&mut C
     }
     step("result");
     for Failed { report, .. } in &failed {
-        print(&panics(report));
+        print(&tally::panics(report));
     }
     print(&summary);
     if let Some(page) = std::env::var_os("GITHUB_STEP_SUMMARY") {
@@ -263,12 +263,6 @@ impl Program {
         let cpu_s = std::fs::read_to_string(cpu_report)?.parse().ok();
         Ok(Finished { name: self.name.clone(), took: begun.elapsed(), cpu_s, threads, tally, failed })
     }
-}
-
-/// Each panic's place and the start of its message, for a reader who sees only the end of the output.
-fn panics(report: &[String]) -> Vec<String> {
-    let pairs = report.iter().zip(report.iter().skip(1)).filter(|(place, _)| place.contains(" panicked at "));
-    pairs.map(|(place, message)| format!("{place} {message:.300}")).collect()
 }
 
 /// Of the tests that were said to be slow, those that never came to an end.

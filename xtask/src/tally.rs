@@ -67,9 +67,43 @@ pub fn summary<'a>(tallies: impl Iterator<Item = &'a Tally>) -> Vec<String> {
     reasons.iter().map(|(reason, count)| format!("skipped {count}: {reason}")).chain([totals]).collect()
 }
 
+/// Each panic's place and the start of its message on one line, and the seeds that failed tests printed. For a reader who sees
+/// only the end of the output.
+pub fn panics(report: &[String]) -> Vec<String> {
+    let is_panic = |line: &str| line.contains(" panicked at ");
+    let ends_message = |line: &str| {
+        is_panic(line) || ["stack backtrace:", "note: ", "---- ", "failures:"].iter().any(|end| line.starts_with(end))
+    };
+    let mut kept = Vec::new();
+    for (at, line) in report.iter().enumerate() {
+        if is_panic(line) {
+            let lines = report.iter().skip(at + 1).take_while(|line| !ends_message(line));
+            let message = lines.flat_map(|line| line.split_whitespace()).collect::<Vec<_>>().join(" ");
+            kept.push(format!("{line} {message:.800}"));
+        } else if line.starts_with("SENDOFF_SEED=") {
+            kept.push(line.clone());
+        }
+    }
+    kept
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_panic_keeps_its_seed_and_all_lines_of_its_message_but_no_backtrace() {
+        let report = "---- a stdout ----\nSENDOFF_SEED=7\n\nthread 'a' panicked at a.rs:1:1:\nno answer: [\n    \"in use\",\n]\n\
+                      stack backtrace:\n   0: main\n\n---- b stdout ----\nthread 'b' panicked at b.rs:2:2:\nwrong\n\nfailures:\n    b";
+        assert_eq!(
+            panics(&report.lines().map(str::to_owned).collect::<Vec<_>>()),
+            [
+                "SENDOFF_SEED=7",
+                "thread 'a' panicked at a.rs:1:1: no answer: [ \"in use\", ]",
+                "thread 'b' panicked at b.rs:2:2: wrong"
+            ]
+        );
+    }
 
     #[test]
     fn a_test_is_timed_from_when_a_thread_became_free() {
