@@ -109,7 +109,7 @@ fn drafts_and_ideas_are_dragged_in_and_many_posts_change_from_the_context_menu()
     window.field("Text of part 1").write(&format!("{} for 4 euros", key::END));
     window.press(&[key::ESCAPE]);
     window.find(&format!("{}/*[@data-idea][contains(., 'Draft')]", hour(5, 11))).click();
-    until_is("the text", &"Night shift for 4 euros".to_owned(), PATIENCE, || window.field("Text of part 1").read());
+    assert_eq!(window.field("Text of part 1").read(), "Night shift for 4 euros", "never an older text first");
     window.press(&[key::ESCAPE]);
 
     input.point_at(&window, &rye());

@@ -83,7 +83,7 @@ use self::save::Event;
 pub use self::shelf::ShelfDialog;
 use self::start::{Choices, Selection};
 pub use self::stay_on::StayOn;
-use crate::backend::{use_query, use_query_for, use_query_if};
+use crate::backend::{use_fresh_query_if, use_query, use_query_for};
 use crate::components::{Bar, Skeleton, view};
 use crate::frame::context::use_program;
 use crate::frame::kept::use_calendar;
@@ -106,7 +106,7 @@ pub fn ComposeScreen(props: &Props) -> Html {
     let accounts = use_query(ListAccounts {});
     let personas = use_query(ListPersonas {});
     let snippets = use_query_for(None, ListSnippets {});
-    let post = use_query_if(props.post.map(|post| GetPost { post }));
+    let post = use_fresh_query_if(props.post.map(|post| GetPost { post }));
     let sheet = use_state(|| None::<Rc<Sheet>>);
     let created = use_state_eq(|| None::<PostId>);
     let (replace, hosted) = (use_replace(), use_context::<Hosted>());
@@ -127,7 +127,7 @@ pub fn ComposeScreen(props: &Props) -> Html {
     let known = snippets.data.clone().or_else(|| snippets.error.as_ref().map(|_| Rc::default()));
     let lists = accounts.data.clone().zip(personas.data.clone()).zip(known).zip(read_only);
     // the answer to an earlier question is not this post
-    let current = post.data.clone().filter(|view| Some(view.post.id) == props.post);
+    let current = post.data.clone().filter(|view| !post.previous && Some(view.post.id) == props.post);
     {
         let sheet = sheet.clone();
         let ready = lists.is_some();

@@ -110,6 +110,14 @@ impl Cache {
         fetch
     }
 
+    /// Drops the answer and ignores those on their way, so that the next [`Cache::attach`] fetches.
+    pub fn forget(&mut self, key: &Key) {
+        if let Some(entry) = self.entries.get_mut(key) {
+            let Entry { tags, asked, users, used, .. } = *entry;
+            *entry = Entry { tags, asked, answered: asked, users, used, ..Entry::default() };
+        }
+    }
+
     /// A person asked to try again.
     pub fn refetch(&mut self, key: &Key) -> bool {
         self.entries.get_mut(key).is_some_and(|entry| {
@@ -301,6 +309,21 @@ mod tests {
         assert!(!cache.settle(&posts, (epoch, 1), 1, answer("other profile")).changed);
         assert_eq!(text(&cache, &posts), None);
         assert!(cache.settle(&posts, (cache.epoch(), 1), 1, answer("mine")).changed);
+    }
+
+    #[test]
+    fn a_forgotten_query_shows_only_an_answer_that_was_asked_for_afterwards() {
+        let mut cache = Cache::default();
+        let post = key("post");
+        cache.attach(&post, &[Tag::Posts]);
+        cache.settle(&post, (0, 1), 1, answer("old"));
+        cache.invalidate(&[Tag::Posts]);
+        cache.forget(&post);
+        assert!(cache.attach(&post, &[Tag::Posts]), "although a fetch is under way");
+        cache.settle(&post, (0, 2), 2, answer("half typed"));
+        assert_eq!(text(&cache, &post), None);
+        assert!(cache.settle(&post, (0, cache.asked(&post)), 3, answer("new")).changed);
+        assert_eq!(text(&cache, &post), Some("new"));
     }
 
     #[test]

@@ -14,6 +14,6 @@ pub use ipc::{
     Remedy, Unlock, call, call_for, caller, is_calling, next_events, quit, repair_profile, stay, unlock_workspace,
 };
 pub use lull::{invalidate_in_lull, is_typing, typed};
-pub use query::{Query, invalidate, prefetch, reset, use_query, use_query_for, use_query_if};
+pub use query::{Query, invalidate, prefetch, reset, use_fresh_query_if, use_query, use_query_for, use_query_if};
 pub use scope::PersonaScope;
 pub use vault_gate::{vault_settled, when_vault_is_needed};

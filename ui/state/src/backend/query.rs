@@ -32,11 +32,13 @@ struct Request {
     body: Result<String, ApiError>,
     /// Instead of the surrounding scope.
     scope: Option<PersonaScope>,
+    /// A cached answer won't do.
+    fresh: bool,
 }
 
 impl Request {
     fn new<C: Command>(command: &C, scope: Option<PersonaScope>) -> Self {
-        Self { name: C::NAME, body: ipc::encode(command), scope }
+        Self { name: C::NAME, body: ipc::encode(command), scope, fresh: false }
     }
 
     fn key(self, around: PersonaScope) -> Option<(Key, Option<PersonaId>)> {
@@ -100,6 +102,11 @@ pub fn use_query_if<C: Command>(command: Option<C>) -> impl Hook<Output = Query<
     use_typed(command.map(|command| Request::new(&command, None)), C::ACCESS)
 }
 
+/// Like [`use_query_if`], but it doesn't begin with a cached answer. For an editor, where the user would type into an outdated text.
+pub fn use_fresh_query_if<C: Command>(command: Option<C>) -> impl Hook<Output = Query<C::Reply>> {
+    use_typed(command.map(|command| Request { fresh: true, ..Request::new(&command, None) }), C::ACCESS)
+}
+
 /// Like [`use_query`], whichever persona is chosen.
 pub fn use_query_for<C: Command>(persona: Option<PersonaId>, command: C) -> impl Hook<Output = Query<C::Reply>> {
     use_typed(Some(Request::new(&command, Some(PersonaScope(persona)))), C::ACCESS)
@@ -115,9 +122,13 @@ fn use_typed<T: DeserializeOwned + 'static>(request: Option<Request>, access: Ac
 fn use_untyped(request: Option<Request>, access: Access, decode: Decode) -> Query<dyn Any> {
     let redraw = use_force_update();
     let around = use_context::<PersonaScope>().unwrap_or_default();
+    let fresh = request.as_ref().is_some_and(|request| request.fresh);
     let (key, persona) = request.and_then(|request| request.key(around)).unzip();
     // not in an effect: an answer could come between the drawing and that, and nobody would hear of it
     use_memo(key.clone(), |key| {
+        if fresh && let Some(key) = key {
+            STORE.with_borrow_mut(|store| store.cache.forget(key));
+        }
         key.clone().map(|key| Watch::begin(key, access, decode, Rc::new(move || redraw.force_update())))
     });
     let retry = use_callback(key.clone(), move |(), key| {
