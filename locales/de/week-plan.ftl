@@ -29,6 +29,8 @@ next = Nächster Entwurf
 previous = Vorheriger Entwurf
 below = Entwurf darunter
 above = Entwurf darüber
+to-left = Entwurf links
+to-right = Entwurf rechts
 discarded = „{ $title }“ verworfen.
 discarded-all =
     { $count ->

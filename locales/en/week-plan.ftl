@@ -34,6 +34,8 @@ next = Next draft
 previous = Previous draft
 below = Draft below
 above = Draft above
+to-left = Draft to the left
+to-right = Draft to the right
 # $title (String)
 discarded = Discarded “{ $title }”.
 # $count (Number)

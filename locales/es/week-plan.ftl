@@ -29,6 +29,8 @@ next = Borrador siguiente
 previous = Borrador anterior
 below = Borrador de abajo
 above = Borrador de arriba
+to-left = Borrador de la izquierda
+to-right = Borrador de la derecha
 discarded = Se descartó «{ $title }».
 discarded-all =
     { $count ->

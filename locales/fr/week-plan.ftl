@@ -29,6 +29,8 @@ next = Brouillon suivant
 previous = Brouillon précédent
 below = Brouillon en dessous
 above = Brouillon au-dessus
+to-left = Brouillon à gauche
+to-right = Brouillon à droite
 discarded = « { $title } » a été écarté.
 discarded-all =
     { $count ->

@@ -29,6 +29,8 @@ next = Próximo rascunho
 previous = Rascunho anterior
 below = Rascunho abaixo
 above = Rascunho acima
+to-left = Rascunho à esquerda
+to-right = Rascunho à direita
 discarded = “{ $title }” foi descartado.
 discarded-all =
     { $count ->

@@ -12,8 +12,8 @@ pub const PLAN_WEEK: Shortcut = Shortcut::new(Route::Ideas, "p", |t| t.assistant
 
 pub const NEXT: Shortcut = Shortcut::new(Route::WeekPlan, "j", |t| t.week_plan.next()).step();
 pub const PREVIOUS: Shortcut = Shortcut::new(Route::WeekPlan, "k", |t| t.week_plan.previous()).step();
-pub const RIGHT: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowRight", |t| t.cards.right()).step();
-pub const LEFT: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowLeft", |t| t.cards.left()).step();
+pub const RIGHT: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowRight", |t| t.week_plan.to_right()).step();
+pub const LEFT: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowLeft", |t| t.week_plan.to_left()).step();
 pub const DOWN: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowDown", |t| t.week_plan.below()).step();
 pub const UP: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowUp", |t| t.week_plan.above()).step();
 pub const KEEP: Shortcut = Shortcut::new(Route::WeekPlan, "a", |t| t.week_plan.keep());
