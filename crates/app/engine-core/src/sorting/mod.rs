@@ -3,7 +3,8 @@
 mod bursts;
 
 use std::collections::BTreeMap;
-use std::sync::OnceLock;
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use contract::ApiError;
 use domain::id::AccountId;
@@ -41,8 +42,11 @@ pub(crate) struct Sorter {
     /// The latest correction of each handle's messages.
     senders: BTreeMap<String, Category>,
     uses_vectors: bool,
+    /// A hash of everything that it was trained on.
+    inputs: u64,
 }
 
+#[derive(Hash)]
 struct Example(AccountId, String, Vec<u8>);
 
 impl Example {
@@ -78,8 +82,9 @@ impl Engine {
         self.model_owner().state::<OnceLock<Embed>>().get()?(self, texts).await
     }
 
+    /// Trains again only when the examples have changed, whether by a correction, an erasure or another process.
     #[boxed::boxed]
-    pub(crate) async fn sorter(&self) -> Result<Sorter, ApiError> {
+    pub(crate) async fn sorter(&self) -> Result<Arc<Sorter>, ApiError> {
         let read =
             |row: &mut Columns<'_>| Ok((Example::read(row)?, row.text()?, row.json::<Category>()?, row.number()?));
         let corrected = self.metric_rows(CORRECTED, Vec::new(), read).await?;
@@ -88,13 +93,21 @@ impl Engine {
             None => Vec::new(),
         };
         let uses_vectors = self.embed(Vec::new()).await.is_some();
+        let mut hasher = DefaultHasher::new();
+        (&corrected, &left_alone, uses_vectors).hash(&mut hasher);
+        let inputs = hasher.finish();
+        let mut last = self.state::<Mutex<Option<Arc<Sorter>>>>().lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(sorter) = last.as_ref().filter(|sorter| sorter.inputs == inputs) {
+            return Ok(Arc::clone(sorter));
+        }
         let kind = |category: Category| KINDS.iter().find(|pair| pair.1 == category).map(|pair| pair.0);
         let labelled: Vec<_> =
             corrected.iter().map(|(one, _, category, _)| (one.message(uses_vectors), kind(*category))).collect();
         let left_alone: Vec<_> = left_alone.iter().map(|one| one.message(uses_vectors)).collect();
         let senders = corrected.iter().rev().map(|(_, handle, category, _)| (handle.clone(), *category));
         let senders = senders.filter(|(handle, _)| !handle.is_empty()).collect();
-        Ok(Sorter { classifier: Classifier::new(&labelled, &left_alone), senders, uses_vectors })
+        let sorter = Sorter { classifier: Classifier::new(&labelled, &left_alone), senders, uses_vectors, inputs };
+        Ok(Arc::clone(last.insert(Arc::new(sorter))))
     }
 
     /// The categories of these stored messages, in order.
