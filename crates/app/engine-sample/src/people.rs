@@ -12,9 +12,9 @@ pub(super) use engine_core::teams::sample::fixed;
 use jiff::Timestamp;
 use jiff::civil::Time;
 
+use super::DAY_S;
 use super::texts::{self, Text};
 
-const DAY_S: i64 = 24 * 60 * 60;
 /// An account whose network ends the sign-in soon, and one whose network has ended it.
 const ENDS_IN_DAYS: i64 = 6;
 pub(super) const ENDED_S: i64 = 5 * 60 * 60;
