@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-#[path = "commands.rs"]
+#[path = "../crates/app/bridge/src/commands.rs"]
 mod commands;
 // the table alone: with the contract and the domain, half of the program would be compiled for this script too
 #[path = "../crates/model/contract/src/table.rs"]
@@ -41,7 +41,7 @@ fn main() {
     // files that come or go; the content of those that stay is tracked by the compiler
     println!("cargo:rerun-if-changed=target/ui-dist");
     println!("cargo:rerun-if-changed=src-tauri/capabilities");
-    println!("cargo:rerun-if-changed=src-tauri/commands.rs");
+    println!("cargo:rerun-if-changed=crates/app/bridge/src/commands.rs");
     let shell = commands::ShellCommand::ALL.map(commands::ShellCommand::name);
     let names: Vec<&'static str> = crate::commands!(names).into_iter().chain(shell).collect();
     if let Err(error) = grant(&names) {

@@ -6,8 +6,6 @@
 mod ahead;
 mod arguments;
 mod autostart;
-mod bounds;
-mod commands;
 mod events;
 #[cfg(all(unix, not(target_os = "macos")))]
 mod files;
@@ -17,7 +15,6 @@ mod links;
 mod locked;
 mod navigation;
 mod notifications;
-mod program;
 mod save_dialog;
 mod shell;
 #[cfg(all(unix, not(target_os = "macos")))]

@@ -6,11 +6,10 @@
 use std::path::PathBuf;
 
 use adapters::links::Handler;
+use bridge::Program;
 use tauri::{AppHandle, Manager, Wry};
 use tauri_plugin_deep_link::{DeepLink, DeepLinkExt as _};
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
-
-use crate::program::Program;
 
 /// Takes links from the start of the process on.
 #[derive(Clone)]

@@ -2,13 +2,12 @@ use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
+use bridge::{Happened, Program};
 use contract::program::Language;
 use engine::ports::Clock;
 use tokio::sync::Notify;
 
-use crate::events::Happened;
 use crate::notifications::WindowNotifier;
-use crate::program::Program;
 use crate::tray::Tray;
 use crate::unload::Unloading;
 

@@ -4,6 +4,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 use std::time::Duration;
 
+use bridge::Program;
 use engine::ports::{Opens, Place};
 use tauri::plugin::TauriPlugin;
 use tauri::{App, AppHandle, Context, Manager, RunEvent, WindowEvent, Wry};
@@ -11,7 +12,6 @@ use tauri::{App, AppHandle, Context, Manager, RunEvent, WindowEvent, Wry};
 use crate::arguments::Arguments;
 use crate::links::{self, Pending};
 use crate::notifications::WindowNotifier;
-use crate::program::Program;
 use crate::save_dialog::WithDialog;
 use crate::shell::Shell;
 use crate::{ahead, autostart, events, instance, ipc, stop, tray, updates, window};

@@ -87,6 +87,18 @@ impl Program {
         }
     }
 
+    /// Waits until the workspace is open, however many attempts that takes.
+    pub async fn opened(&self) -> Host {
+        let mut started = self.started.subscribe();
+        loop {
+            if let Some(host) = self.running() {
+                return host;
+            }
+            // can't fail: `self` holds the sender
+            let _ = started.changed().await;
+        }
+    }
+
     /// Whether the workspace is encrypted and waits to be unlocked.
     pub async fn is_locked(&self) -> bool {
         self.host().await.is_err_and(|error| error.locked.is_some())

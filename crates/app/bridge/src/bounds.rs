@@ -15,12 +15,11 @@ const LARGEST_PIECE: usize = 6 * 1024 * 1024;
 /// Bytes of a request with a table in it: 20 MB as Base64, and what its columns mean.
 const LARGEST_TABLE: usize = 28 * 1024 * 1024;
 
-/// # Errors
-/// [`Code::BadRequest`] if the request is larger or deeper than any that the interface makes.
-pub fn check(command: &str, body: &Value) -> Result<(), ApiError> {
+/// How many bytes a request for this command may have.
+pub fn largest_request(command: &str) -> usize {
     let images =
         [contract::posts::ImportImage::NAME, contract::library::ReadMedia::NAME, contract::pictures::SetAvatar::NAME];
-    let largest = match command {
+    match command {
         image if images.contains(&image) => LARGEST_IMAGE,
         contract::attachments::ImportAttachment::NAME | contract::replies::ImportReplyImage::NAME => LARGEST_IMAGE,
         contract::videos::AppendVideo::NAME | contract::video_editor::ImportSubtitles::NAME => LARGEST_PIECE,
@@ -28,7 +27,13 @@ pub fn check(command: &str, body: &Value) -> Result<(), ApiError> {
         contract::metrics_import::ImportMetrics::NAME | contract::facts::ImportFact::NAME => LARGEST_TABLE,
         contract::plugins::InstallPlugin::NAME => LARGEST_TABLE,
         _ => LARGEST,
-    };
+    }
+}
+
+/// # Errors
+/// [`Code::BadRequest`] if the request is larger or deeper than any that the interface makes.
+pub fn check(command: &str, body: &Value) -> Result<(), ApiError> {
+    let largest = largest_request(command);
     // a list of what is still to be measured, so that depth cannot exhaust the stack
     let mut open = vec![(body, 1)];
     let mut size = 0_usize;
@@ -49,10 +54,14 @@ pub fn check(command: &str, body: &Value) -> Result<(), ApiError> {
             Value::Null | Value::Bool(_) | Value::Number(_) => 4,
         });
         if size > largest {
-            return Err(refused("is too large"));
+            return Err(too_large());
         }
     }
     Ok(())
+}
+
+pub fn too_large() -> ApiError {
+    refused("is too large")
 }
 
 fn refused(why: &str) -> ApiError {
