@@ -26,6 +26,7 @@ pub fn App() -> Html {
     use_effect_with((), |()| {
         platform::keep_links_inside();
         platform::limit_context_menu();
+        platform::leave_keys_to_input_methods();
     });
     html! { <HashRouter><Gate /></HashRouter> }
 }

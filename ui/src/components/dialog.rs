@@ -107,10 +107,10 @@ pub fn Dialog(props: &DialogProps) -> Html {
     let onkeydown = {
         let (dismiss, node, light) = (dismiss.clone(), node.clone(), props.light);
         Callback::from(move |event: KeyboardEvent| {
-            // not a key of a list, an input method or another dialog inside this one
+            // not a key of a list or of another dialog inside this one
             let is_own = || {
                 let dialog = event.target_dyn_into::<Element>().and_then(|target| target.closest("dialog").ok()?);
-                dialog == node.cast() && !event.default_prevented() && !event.is_composing()
+                dialog == node.cast() && !event.default_prevented()
             };
             match event.key().as_str() {
                 "Escape" if (sticky || light) && is_own() => dismiss.emit(()),

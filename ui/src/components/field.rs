@@ -89,8 +89,7 @@ pub fn TextInput(props: &TextInputProps) -> Html {
     let oninput = props.oninput.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let onkeydown = props.onenter.clone().map(|onenter| {
         Callback::from(move |event: KeyboardEvent| {
-            // Enter that ends the choice of a word in an input method is not the end of the field
-            if event.key() == "Enter" && !event.is_composing() {
+            if event.key() == "Enter" {
                 event.prevent_default();
                 // with Ctrl it is also a key of the whole form
                 event.stop_propagation();

@@ -104,7 +104,7 @@ pub fn Finder(props: &FinderProps) -> Html {
                 "ArrowUp" => active.set(if at == 0 { last } else { at - 1 }),
                 "PageDown" => active.set((at + PAGE).min(last)),
                 "PageUp" => active.set(at.saturating_sub(PAGE)),
-                "Enter" if !event.is_composing() => {
+                "Enter" => {
                     if let Some(key) = keys.get(at) {
                         choose.emit(key.clone());
                     }

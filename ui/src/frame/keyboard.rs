@@ -29,7 +29,7 @@ pub fn use_keyboard(offers: Offers) {
             EventListener::new_with_options(&document, "keydown", options, move |event| {
                 let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
                 // what is typed for a screen that is still coming is no command of the one before it
-                if event.default_prevented() || event.is_composing() || later::is_awaited() {
+                if event.default_prevented() || later::is_awaited() {
                     return;
                 }
                 let mut bound: Vec<Bound> = offers.all();

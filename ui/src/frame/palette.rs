@@ -195,7 +195,7 @@ fn PaletteList(props: &PaletteListProps) -> Html {
                 "PageDown" => active.set((at + 8).min(last)),
                 "PageUp" => active.set(at.saturating_sub(8)),
                 "Enter" if awaits && at == 0 => entered.set(true),
-                "Enter" if !event.is_composing() => {
+                "Enter" => {
                     if let Some(line) = lines.get(at) {
                         run.emit(line.clone());
                     }

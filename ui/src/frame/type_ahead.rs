@@ -111,7 +111,7 @@ fn input_of(event: &Event) -> Option<Input> {
     if let Some(paste) = event.dyn_ref::<ClipboardEvent>() {
         return paste.clipboard_data()?.get_data("text/plain").ok().filter(|text| !text.is_empty()).map(Input::Paste);
     }
-    let event = event.dyn_ref::<KeyboardEvent>().filter(|event| !event.is_composing())?;
+    let event = event.dyn_ref::<KeyboardEvent>()?;
     let key = event.key();
     let is_named = matches!(key.as_str(), "Enter" | "Backspace" | "Escape" | "ArrowUp" | "ArrowDown");
     let opens_palette = key == "k" && (event.ctrl_key() || event.meta_key());

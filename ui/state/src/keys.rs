@@ -36,8 +36,11 @@ impl Press {
         self.alt && (self.ctrl || !mac)
     }
 
-    /// What is printed on the key, also where a Mac makes another character of it.
-    fn printed(&self, mac: bool) -> &str {
+    /// What is printed on the key, also where a Mac makes another character of it. A Mac's delete key sends Backspace.
+    pub fn printed(&self, mac: bool) -> &str {
+        if mac && self.key == "Backspace" {
+            return "Delete";
+        }
         let letter = self.code.strip_prefix("Key").filter(|_| mac && self.alt);
         letter.unwrap_or(&self.key)
     }
@@ -160,6 +163,7 @@ pub fn caps(chord: &Chord, mac: bool, names: KeyNames) -> Vec<String> {
         "ArrowRight" => "→".to_owned(),
         "ArrowUp" => "↑".to_owned(),
         "ArrowDown" => "↓".to_owned(),
+        "Delete" if mac => "⌫".to_owned(),
         "Delete" => names.delete.to_owned(),
         "Escape" => "Esc".to_owned(),
         other => other.to_uppercase(),
@@ -237,6 +241,15 @@ mod tests {
         assert!(Cmd::Palette.keys()[0].matches(&chord, true));
         assert!(!Cmd::Palette.keys()[0].matches(&chord, false));
         assert!(!Cmd::Palette.keys()[0].matches(&Press { ctrl: true, ..chord }, true));
+    }
+
+    #[test]
+    fn a_macs_delete_key_deletes_the_selection_unless_text_is_typed() {
+        let run = |press: &Press, mac| Keyboard::default().press(press, &[Cmd::CalendarDelete], mac, 0.0);
+        assert_eq!(run(&press("Backspace"), true), Meaning::Run(Cmd::CalendarDelete));
+        assert_eq!(run(&press("Delete"), true), Meaning::Run(Cmd::CalendarDelete));
+        assert_eq!(run(&press("Backspace"), false), Meaning::Nothing);
+        assert_eq!(run(&Press { typing: true, ..press("Backspace") }, true), Meaning::Nothing);
     }
 
     #[test]

@@ -281,6 +281,21 @@ pub fn press(event: &KeyboardEvent) -> Press {
     }
 }
 
+/// Hides the keys of an input method, such as the Enter that confirms a Japanese word, from every handler of the page.
+pub fn leave_keys_to_input_methods() {
+    // Safari ends the composition before it reports that Enter, which then differs only by this code (WebKit bug 165004)
+    const TAKEN_BY_INPUT_METHOD: u32 = 229;
+    let Some(window) = window() else { return };
+    let hide = |event: &Event| {
+        let key = event.dyn_ref::<KeyboardEvent>();
+        if key.is_some_and(|key| key.is_composing() || key.key_code() == TAKEN_BY_INPUT_METHOD) {
+            event.stop_immediate_propagation();
+        }
+    };
+    let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: true };
+    EventListener::new_with_options(&window, "keydown", options, hide).forget();
+}
+
 /// Enter on a link, a button or another control is that control's own, and so are the arrows on radio buttons and the like.
 pub fn is_on_control(event: &KeyboardEvent) -> bool {
     let Some(element) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else { return false };

@@ -151,7 +151,6 @@ fn Panel(props: &PanelProps) -> Html {
         move |event: KeyboardEvent| {
             let in_field = event.target_dyn_into::<HtmlTextAreaElement>().is_some();
             match event.key().as_str() {
-                _ if event.is_composing() => return,
                 "Escape" if is_running => state.stop(),
                 "Escape" => close.emit(()),
                 "Enter" if in_field && !event.shift_key() => send.emit(()),

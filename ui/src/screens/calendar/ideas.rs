@@ -162,7 +162,7 @@ pub fn IdeaChip(props: &ChipProps) -> Html {
     let onfocus = move |_: FocusEvent| dispatch.dispatch(Action::Select(None));
     let today = clock.today();
     let onkeydown = move |event: KeyboardEvent| {
-        let to = match (event.key().as_str(), event.shift_key()) {
+        let to = match (platform::press(&event).printed(platform::is_mac()), event.shift_key()) {
             ("ArrowLeft", true) => Some(moved(day, -1)),
             ("ArrowRight", true) => Some(moved(day, 1)),
             ("Delete", false) => None,
@@ -249,7 +249,7 @@ fn IdeaDialog(props: &DialogProps) -> Html {
         </>
     };
     let onkeydown = move |event: KeyboardEvent| {
-        if event.key() == "Enter" && !event.is_composing() {
+        if event.key() == "Enter" {
             event.prevent_default();
             save.emit(());
         }

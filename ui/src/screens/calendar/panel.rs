@@ -204,7 +204,7 @@ pub fn EditorPanel(props: &Props) -> Html {
     let Some(opened) = panel.opened else { return Html::default() };
     let close = panel.close.clone();
     let onkeydown = move |event: KeyboardEvent| {
-        if event.default_prevented() || event.is_composing() || platform::dialog_is_open() {
+        if event.default_prevented() || platform::dialog_is_open() {
             return;
         }
         if event.key() == "Escape" {

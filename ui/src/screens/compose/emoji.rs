@@ -100,7 +100,7 @@ pub fn EmojiFinder(props: &Props) -> Html {
                 "ArrowLeft" if empty => active.set(at.saturating_sub(1)),
                 "ArrowDown" => active.set((at + COLUMNS).min(last)),
                 "ArrowUp" => active.set(at.saturating_sub(COLUMNS)),
-                "Enter" if !event.is_composing() => asked.set(true),
+                "Enter" => asked.set(true),
                 _ => return,
             }
             event.prevent_default();

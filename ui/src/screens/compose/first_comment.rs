@@ -68,7 +68,7 @@ pub fn FirstComment(props: &Props) -> Html {
         let on_remove = props.on_remove.clone();
         Callback::from(move |event: KeyboardEvent| {
             let field = event.target().and_then(|target| target.dyn_into::<HtmlTextAreaElement>().ok());
-            if !event.is_composing() && for_mentions(&event) {
+            if for_mentions(&event) {
                 event.prevent_default();
                 event.stop_propagation();
             } else if event.key() == "Backspace" && field.is_some_and(|field| field.value().is_empty()) {

@@ -56,8 +56,7 @@ pub fn Composer(props: &Props) -> Html {
         <button type="button" class="row inbox-mode" aria-pressed={(own == field).to_string()} onclick={switch.reform(move |_: MouseEvent| own)}>{ name }<Keys {cmd} /></button>
     });
     let onkeydown = |event: KeyboardEvent| {
-        if event.key() == "Escape" && !event.is_composing() && !event.default_prevented() && !platform::dialog_is_open()
-        {
+        if event.key() == "Escape" && !event.default_prevented() && !platform::dialog_is_open() {
             event.prevent_default();
             focus_list();
         }

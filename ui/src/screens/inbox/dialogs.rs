@@ -28,7 +28,7 @@ impl<T: PartialEq + Clone + 'static> ChoiceProps<T> {
         });
         let footer = html! { <Button look={Look::Go} {disabled} onclick={clicked(&choose)}>{ title }</Button> };
         let onkeydown = move |event: KeyboardEvent| {
-            if event.key() == "Enter" && !event.is_composing() && crate::platform::is_typing() {
+            if event.key() == "Enter" && crate::platform::is_typing() {
                 event.prevent_default();
                 choose.emit(());
             }

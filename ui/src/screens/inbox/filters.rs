@@ -82,7 +82,7 @@ pub fn Filters(props: &Props) -> Html {
     let oninput = search.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let (state, is_searching) = (filter.state, !filter.search.is_empty());
     let onkeydown = move |event: KeyboardEvent| {
-        if matches!(event.key().as_str(), "Escape" | "Enter" | "ArrowDown") && !event.is_composing() {
+        if matches!(event.key().as_str(), "Escape" | "Enter" | "ArrowDown") {
             event.prevent_default();
             focus_list();
             if is_searching && event.key() == "Escape" {

@@ -92,7 +92,7 @@ pub fn CommentField(props: &Props) -> Html {
         Callback::from(move |event: KeyboardEvent| {
             match event.key().as_str() {
                 "Enter" if event.ctrl_key() || event.meta_key() => save.emit(()),
-                "Escape" if !event.is_composing() => cancel.emit(()),
+                "Escape" => cancel.emit(()),
                 _ => {
                     // what was not stored can be sent again once it was touched
                     sending.set(false);

@@ -253,7 +253,7 @@ fn AltEditor(props: &AltProps) -> Html {
     let onkeydown = {
         let on_close = props.on_close.clone();
         Callback::from(move |event: KeyboardEvent| {
-            let done = event.key() == "Enter" && !event.shift_key() && !event.is_composing();
+            let done = event.key() == "Enter" && !event.shift_key();
             if event.key() == "Escape" || done {
                 event.prevent_default();
                 event.stop_propagation();

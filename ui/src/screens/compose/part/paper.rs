@@ -73,7 +73,7 @@ pub fn Paper(props: &Props) -> Html {
         let for_mentions = mentions.key();
         Callback::from(move |event: KeyboardEvent| {
             let field = event.target().and_then(|target| target.dyn_into::<HtmlTextAreaElement>().ok());
-            let Some(field) = field.filter(|_| !event.is_composing()) else { return };
+            let Some(field) = field else { return };
             if for_mentions(&event) {
                 event.prevent_default();
                 event.stop_propagation();
