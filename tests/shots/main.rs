@@ -3,6 +3,7 @@
 //!
 //! Arguments: the program, `sendoff`, the folder that the pictures go into, and optionally `team` or `readme URL MODEL` for only those.
 //! With `SENDOFF_SHOTS_LANGUAGE`, each screen is taken once, in that language.
+//! With `SENDOFF_TEST_ENGINE`, they are taken in that engine.
 
 mod details;
 mod language;
@@ -15,7 +16,7 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
-use testkit::window::{Window, key, unlock_keyring};
+use testkit::window::{Engine, Window, key, unlock_keyring};
 
 const SIZES: [(u32, u32); 2] = [(1280, 800), (1600, 1000)];
 const THEMES: [&str; 2] = ["light", "dark"];
@@ -26,6 +27,7 @@ fn main() -> Result<()> {
     let mut arguments = std::env::args_os().skip(1).map(PathBuf::from);
     let program = arguments.next().context("which program?")?.canonicalize()?;
     let sendoff = arguments.next().context("which sendoff?")?.canonicalize()?;
+    let program = if engine() == Engine::Window { program } else { sendoff.clone() };
     let folder = arguments.next().context("where to?")?;
     let only: Vec<_> = arguments.map(|word| word.display().to_string()).collect();
     if folder.exists() {
@@ -38,7 +40,7 @@ fn main() -> Result<()> {
     }
     let profile = tempfile::tempdir()?;
     let place = profile.path().join("profile");
-    let window = Window::open(&program, &place, &[]);
+    let window = engine().open(&program, &place, &[]);
     let shots = Shots { window, folder };
     if let [tour, url, model] = only.as_slice()
         && tour == "readme"
@@ -59,29 +61,33 @@ fn main() -> Result<()> {
     let mut demo = Command::new(&sendoff);
     demo.arg("--profile").arg(&crowd).args(["demo", "--posts", CROWD]).stdout(Stdio::null());
     ensure!(demo.status()?.success(), "the crowded sample was not made");
-    let shots = Shots { window: Window::open(&program, &crowd, &[]), folder: shots.folder };
+    let shots = Shots { window: engine().open(&program, &crowd, &[]), folder: shots.folder };
     shots.crowded();
     shots.window.kill();
     team::take(&program, shots.folder)
 }
 
+fn engine() -> Engine {
+    Engine::forced().unwrap_or(Engine::Window)
+}
+
 /// A vault that is locked, clocks that were changed, and a profile that does not open.
 fn in_trouble(program: &Path, profile: &Path, folder: PathBuf) -> Result<Shots> {
-    let window = Window::open(program, profile, &[]);
+    let window = engine().open(program, profile, &[]);
     window.see("Welcome to Sendoff");
     let protection = json!({ "protection": "passphrase", "passphrase": testkit::teams::PASSPHRASE });
     let made = window.call("create_vault", &json!({ "protection": protection }));
     window.call("confirm_recovery_key", &json!({ "key": made.get("key") }));
     window.call("finish_welcome", &json!({}));
     testkit::older::planned_by_old_zone_data(window, profile, &["Rye is back", "Msemen for breakfast"]);
-    let shots = Shots { window: Window::open(program, profile, &[]), folder };
+    let shots = Shots { window: engine().open(program, profile, &[]), folder };
     shots.window.find("//input[@type='password']");
     shots.all("vault", || {});
     shots.all("zone-changes", || shots.window.show("#/", "#zone-changes"));
     shots.window.kill();
 
     fs::write(profile.join("sendoff.db"), [0x55; 8192])?;
-    let shots = Shots { window: Window::open(program, profile, &[]), folder: shots.folder };
+    let shots = Shots { window: engine().open(program, profile, &[]), folder: shots.folder };
     shots.window.see("could not open this workspace");
     for theme in THEMES {
         // there are no settings to choose it in

@@ -7,7 +7,7 @@ mod later;
 mod privacy;
 
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -128,7 +128,8 @@ pub fn take(program: &Path, folder: PathBuf) -> Result<()> {
     let browser = home.path().join("browser");
     std::fs::write(&browser, "#!/bin/sh\nprintf %s \"$1\" > \"$0.opened\"\n")?;
     ensure!(Command::new("chmod").arg("+x").arg(&browser).status()?.success(), "there is no browser");
-    let window = Window::open(program, &place, &[("SENDOFF_BROWSER".to_owned(), browser.display().to_string())]);
+    let window =
+        super::engine().open(program, &place, &[("SENDOFF_BROWSER".to_owned(), browser.display().to_string())]);
     let shots = Shots { window, folder };
     let window = &shots.window;
     window.see("Welcome to Sendoff");
@@ -145,9 +146,7 @@ pub fn take(program: &Path, folder: PathBuf) -> Result<()> {
     let ada = TeamServer::address("Ada");
     let begun = window.call("start_team_sign_in", &json!({ "server": server.origin, "come_back": null }));
     let link = server.registers(begun["url"].as_str().context("an address")?, "Ada Berg", &ada);
-    let mut system = Command::new(program);
-    let status = system.arg("--profile").arg(&place).arg(link).stdout(Stdio::null()).stderr(Stdio::null()).status()?;
-    ensure!(status.success(), "the link was not followed");
+    super::engine().follow(program, &place, &link);
     until("Ada is signed in", PATIENCE, || {
         let servers = window.call("get_teams", &json!({}))["servers"].take();
         servers.as_array().is_some_and(|servers| !servers.is_empty()).then_some(())

@@ -4,7 +4,7 @@
 use serde_json::json;
 use testkit::window::{Axe, Window, key};
 
-use crate::desk::{Desk, choose, go, zoom};
+use crate::desk::{Desk, choose, go};
 
 #[test]
 fn no_screen_shuts_anybody_out() {
@@ -100,7 +100,7 @@ impl Look<'_> {
 
     /// The days of a month or a week and the columns of the board or a table stand side by side, and are scrolled to; nothing else is.
     fn fits_twice_as_large(&mut self, place: &str) {
-        zoom(self.window, 2);
+        self.window.zoom(2);
         self.window.settle();
         let code = "const scrolls = (e) => ['auto', 'scroll'].includes(getComputedStyle(e).overflowX); \
             return [...document.querySelectorAll('#screen, #screen *')]\
@@ -110,7 +110,7 @@ impl Look<'_> {
         if beyond != json!([]) {
             self.found.push(format!("{place}, beyond the edge at 200 %: {beyond}"));
         }
-        zoom(self.window, 1);
+        self.window.zoom(1);
     }
 
     /// The welcome and the vault, with the mistakes that people make.

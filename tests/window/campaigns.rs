@@ -85,7 +85,7 @@ fn the_grid_is_reordered_and_a_video_plays(window: &Window, axe: &Axe) {
     window.press(&["z"]);
     is([1, 0, 2]);
     let tile = |place: u8| window.find(&format!("(//*[contains(concat(@class, ' '), 'ig-tile ')])[{place}]"));
-    Input::of_the_app().drag_element(window, &tile(3), &tile(1));
+    Input::for_dragging(window).drag_element(window, &tile(3), &tile(1));
     is([2, 1, 0]);
 
     // a void element makes it longer than one chunk

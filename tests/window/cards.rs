@@ -35,7 +35,7 @@ fn a_dropped_photo_gets_a_headline_and_reaches_the_pds_with_its_alt_text() {
     let post = create_post(&window, "Rye is back #bread", &[account])["post"].take();
     window.show(&format!("#/compose/{}", post.as_str().unwrap()), "textarea");
 
-    let input = Input::of_the_app();
+    let input = Input::for_dragging(&window);
     let photo = input.file("loaf.png", &picture::png(1_200, 900, 1));
     let _drag = input.drop_files(&window, &window.field("Text of part 1"), &[&photo]);
     window.find("//button[contains(@class, 'add-headline')]").click();

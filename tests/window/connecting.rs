@@ -88,7 +88,7 @@ fn enter_key(window: &Window, postiz: &ServiceServer, api_key: &str) {
 
 /// The counter sees no drop, so this adds it. Instagram only takes JPEG.
 fn drop_image(window: &Window) {
-    let input = Input::of_the_app();
+    let input = Input::for_dragging(window);
     let photo = input.file("loaf.jpg", &testkit::picture::jpeg(600, 400, 1));
     let _drag = input.drop_files(window, &window.field("Text of part 1"), &[&photo]);
     window.script("actions.push('drop')", &[]);

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use testkit::window::{Axe, Window, key};
 use testkit::{picture, until, until_is};
 
-use crate::desk::{Desk, add_manual, zoom};
+use crate::desk::{Desk, add_manual};
 
 const PATIENCE: Duration = Duration::from_secs(20);
 
@@ -163,11 +163,11 @@ fn crop_in_compose(window: &Window, post: &str, instagram: &Value, loaf: &Value)
     let framed = format!("{width} by {height} pixels, 0% from the left, 0% from the top");
     judged(window);
     // at 200 % everything is still within reach
-    zoom(window, 2);
+    window.zoom(2);
     let fits =
         "const body = document.querySelector('.crop-dialog .dialog-body'); return body.scrollWidth <= body.clientWidth";
     assert_eq!(window.script(fits, &[]), true);
-    zoom(window, 1);
+    window.zoom(1);
     window.find("//*[@id='crop-apply']").click();
     window.see("Image resized.");
     let cropped = until("the shared image is cropped", PATIENCE, || {

@@ -11,7 +11,9 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 use testkit::process::Process;
 use testkit::servers::exceptions;
-use testkit::window::{Axe, Element, Notification, Window, key, notifications, unlock_keyring, watch_notifications};
+use testkit::window::{
+    Axe, Element, Engine, Notification, Window, key, notifications, unlock_keyring, watch_notifications,
+};
 use testkit::{BlueskyPerson, Mastodon, PASSWORD, Pds, until};
 
 pub const PATIENCE: Duration = Duration::from_secs(20);
@@ -19,6 +21,8 @@ pub const PATIENCE: Duration = Duration::from_secs(20);
 /// One person sits at the desk at a time: keyring, notifications and the handler of links belong to the session.
 pub struct Desk {
     folder: TempDir,
+    engine: Engine,
+    /// The desktop app, or for Chromium the command line.
     program: PathBuf,
     environment: Vec<(String, String)>,
     /// The last notification of the session before anybody sat here.
@@ -27,11 +31,12 @@ pub struct Desk {
 }
 
 impl Desk {
-    /// `None` where there is no program or no screen, which is said.
+    /// `None` if the test is skipped: a program or the screen is missing, or it can't run in the engine that was asked for.
     pub fn new() -> Option<Self> {
         static TURN: Mutex<()> = Mutex::new(());
         static NOTIFICATIONS: OnceLock<Process> = OnceLock::new();
-        let program = program()?;
+        let engine = crate::engines::of_this_test().filter(|engine| engine.is_installed())?;
+        let program = if engine == Engine::Window { program()? } else { testkit::programs::sendoff().to_owned() };
         let turn = TURN.lock().unwrap_or_else(PoisonError::into_inner);
         NOTIFICATIONS.get_or_init(|| {
             unlock_keyring();
@@ -41,7 +46,7 @@ impl Desk {
         // the system's way of opening links depends on the desktop; this is the commonest
         let environment = vec![("XDG_CURRENT_DESKTOP".to_owned(), "GNOME".to_owned())];
         let told_before = notifications().iter().map(|told| told.id).max().unwrap_or(0);
-        Some(Self { folder, program, environment, told_before, _turn: turn })
+        Some(Self { folder, engine, program, environment, told_before, _turn: turn })
     }
 
     /// What the desktop told since somebody sits here, the latest first.
@@ -77,7 +82,7 @@ impl Desk {
     pub fn open_standard(&self) -> Window {
         let script = self.folder.path().join("standard");
         executable(&script, &format!("#!/bin/sh\nexec '{}'\n", self.program.display()));
-        Window::open(&script, &self.profile(), &self.environment)
+        self.engine.open(&script, &self.profile(), &self.environment)
     }
 
     /// Follows a link as a browser does, through the desktop's handler of its scheme.
@@ -133,10 +138,9 @@ impl Desk {
         address
     }
 
-    /// What the system does with a link to the program that was followed: starts it with the link.
+    /// Follows a link that leads back to the program.
     pub fn follows(&self, profile: &Path, link: &str) {
-        let output = Command::new(&self.program).arg("--profile").arg(profile).arg(link).output().unwrap();
-        assert!(output.status.success(), "{link}: {}\n{}", output.status, String::from_utf8_lossy(&output.stderr));
+        self.engine.follow(&self.program, profile, link);
     }
 
     /// What the browser wrote down.
@@ -169,14 +173,14 @@ impl Desk {
 
     /// Opens the window of another profile.
     pub fn open_other(&self) -> Window {
-        Window::open(&self.program, &self.other_profile(), &self.environment)
+        self.engine.open(&self.program, &self.other_profile(), &self.environment)
     }
 
     /// Opens the window as the system does for a link that was followed while the program did not run.
     pub fn open_for(&self, link: &str) -> Window {
         let script = self.folder.path().join("followed");
         executable(&script, &format!("#!/bin/sh\nexec '{}' \"$@\" '{link}'\n", self.program.display()));
-        Window::open(&script, &self.profile(), &self.environment)
+        self.engine.open(&script, &self.profile(), &self.environment)
     }
 
     /// Opens the window on a computer whose clock shows this time (libfaketime).
@@ -191,11 +195,11 @@ impl Desk {
             &script,
             &format!("#!/bin/sh\necho $$ >> \"$0.pids\"\n{faked} exec '{}' \"$@\"\n", self.program.display()),
         );
-        Window::open(&script, &self.profile(), &self.environment)
+        self.engine.open(&script, &self.profile(), &self.environment)
     }
 
     pub fn open(&self) -> Window {
-        Window::open(&self.program, &self.profile(), &self.environment)
+        self.engine.open(&self.program, &self.profile(), &self.environment)
     }
 
     /// Opens the window of a new profile and waits for the welcome screen.
@@ -263,14 +267,6 @@ pub fn allow(window: &Window, pds: &Pds, mastodon: &Mastodon) {
         field.write(key::ENTER);
         until("the address is stored", PATIENCE, || (stored(name) == json!(address)).then_some(()));
     }
-}
-
-/// As Ctrl and + do, in a window of 1280 pixels.
-pub fn zoom(window: &Window, by: u32) {
-    let wide = || window.script("return window.innerWidth", &[]).as_u64().unwrap_or(0);
-    let code = "window.__TAURI_INTERNALS__.invoke('plugin:webview|set_webview_zoom', { value: arguments[0] })";
-    window.script(code, &[json!(by)]);
-    until("the page is zoomed", PATIENCE, || (wide() == 1_280 / u64::from(by)).then_some(()));
 }
 
 /// Goes to a screen by the sidebar, under More if it is there. `Ideas > Trends` goes on to a tab.

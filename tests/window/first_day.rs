@@ -226,7 +226,7 @@ fn previews(window: &Window, words: &Words) {
 }
 
 /// For the next minute that is not about to begin.
-fn schedule(window: &Window) {
+pub fn schedule(window: &Window) {
     let program = window.call("get_program", &json!({}));
     let text = |name: &str| program[name].as_str().unwrap().to_owned();
     let now: jiff::Timestamp = text("now").parse().unwrap();

@@ -76,7 +76,7 @@ fn ada_collects_ideas_and_writes_one_without_touching_the_mouse() {
     window.show("#/ideas", ".board");
     window.see("autumn");
     // by hand: before another one, and into an empty column
-    let input = Input::of_the_app();
+    let input = Input::for_dragging(&window);
     let idea = |words: &str| window.find(&format!("//*[contains(@class, 'idea-holder')][contains(., '{words}')]"));
     input.drag_element(&window, &idea("The old oven"), &idea("Rye week"));
     stand(&window, &[&["https://rye.example/facts"], &["The old oven", "Rye week"], &[]]);

@@ -262,7 +262,7 @@ fn a_reply_takes_a_saved_text_a_draft_and_an_image_and_can_be_cancelled() {
     window.button("Use this draft");
     inspect(window, "inbox-assistant");
     window.button("Use this draft").click();
-    let input = Input::of_the_app();
+    let input = Input::for_dragging(window);
     let image = input.file("rye.png", &picture::png(40, 30, 1));
     let _drag = input.drop_files(window, &window.find("//*[@id='inbox-reply']"), &[&image]);
     window.field("Alt text").write("A loaf");

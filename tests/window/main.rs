@@ -1,4 +1,4 @@
-//! The program through its real window: what a person sees and does, against real servers.
+//! What a person sees and does, against real servers. `engines.rs` says which journeys run in the real window and which in Chromium.
 #![cfg(target_os = "linux")]
 #![allow(
     clippy::unwrap_used,
@@ -16,6 +16,7 @@ mod assistant;
 mod audiences;
 mod automations;
 mod backup;
+mod browser;
 mod by_hand;
 mod by_keyboard;
 mod calendar;
@@ -34,6 +35,7 @@ mod desk;
 mod edits;
 mod emoji;
 mod encryption;
+mod engines;
 mod entries;
 mod everyday;
 mod factor;

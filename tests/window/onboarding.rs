@@ -51,16 +51,7 @@ fn a_post_is_scheduled_on_a_direct_account_in_at_most_twelve_actions() {
     use_local_server(&window, pds);
 
     writes_a_draft(&window);
-    window.find("//*[@id='compose-connect']").click();
-    window.find("//*[@id='choose-bluesky']").click();
-    for (field, text) in
-        [("INPUT#connect-handle", &ada.handle), ("INPUT#connect-password", &ada.app_password("sendoff"))]
-    {
-        until(field, PATIENCE, || window.focus().starts_with(field).then_some(()));
-        window.type_at_once(&[], text);
-        window.press(&[key::ENTER]);
-    }
-    window.find("//body[not(.//dialog[@open])]//*[@id='compose-accounts']/button[@aria-pressed='true']");
+    connects_from_compose(&window, &ada);
     window.button("Pick a time").click();
     window.button("Tomorrow").click();
     window.find("//*[@role='dialog']//button[contains(., 'Schedule')]").click();
@@ -73,7 +64,20 @@ fn a_post_is_scheduled_on_a_direct_account_in_at_most_twelve_actions() {
     window.shot("first-today");
 }
 
-fn use_local_server(window: &Window, pds: &Pds) {
+pub fn connects_from_compose(window: &Window, ada: &BlueskyPerson) {
+    window.find("//*[@id='compose-connect']").click();
+    window.find("//*[@id='choose-bluesky']").click();
+    for (field, text) in
+        [("INPUT#connect-handle", &ada.handle), ("INPUT#connect-password", &ada.app_password("sendoff"))]
+    {
+        until(field, PATIENCE, || window.focus().starts_with(field).then_some(()));
+        window.type_at_once(&[], text);
+        window.press(&[key::ENTER]);
+    }
+    window.find("//body[not(.//dialog[@open])]//*[@id='compose-accounts']/button[@aria-pressed='true']");
+}
+
+pub fn use_local_server(window: &Window, pds: &Pds) {
     let settings = json!({ "private_servers": pds.exceptions(), "plc_directory": pds.plc, "bluesky_server": pds.url });
     window.call("change_settings", &json!({ "settings": settings }));
 }

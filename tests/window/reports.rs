@@ -41,8 +41,8 @@ fn an_export_is_mapped_imported_and_reported() {
     });
     axe.inspect(&window, "report");
     window.find("//*[@id='report-go']").click();
-    let path = window.find("//*[@id='report-path']").read();
-    let text = std::process::Command::new("pdftotext").args([&path, "-"]).output().unwrap().stdout;
+    let path = window.saved_file(&window.find("//*[@id='report-path']").read());
+    let text = std::process::Command::new("pdftotext").arg(path).arg("-").output().unwrap().stdout;
     assert!(String::from_utf8_lossy(&text).contains("4,321"));
 }
 

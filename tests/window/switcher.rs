@@ -28,9 +28,9 @@ fn is_chosen(window: &Window, name: &str) {
 
 fn export(window: &Window) -> String {
     window.find("//*[@id='report-go']").click();
-    let path = window.find("//*[@id='report-path']").read();
+    let path = window.saved_file(&window.find("//*[@id='report-path']").read());
     window.button("Done").click();
-    let text = std::process::Command::new("pdftotext").args([&path, "-"]).output().unwrap().stdout;
+    let text = std::process::Command::new("pdftotext").arg(path).arg("-").output().unwrap().stdout;
     String::from_utf8_lossy(&text).to_lowercase()
 }
 

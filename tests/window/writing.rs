@@ -96,7 +96,7 @@ fn one_account_has_its_own_text(window: &Window) {
 
 /// An image that is dropped on a part is taken into the program and shown.
 fn an_image_comes_in(window: &Window) {
-    let input = Input::of_the_app();
+    let input = Input::for_dragging(window);
     let image = input.file("loaf.png", &testkit::picture::png(40, 30, 1));
     let _drag = input.drop_files(window, &window.field("Text of part 2"), &[&image]);
     let images = || draft(window)["base"]["parts"][1]["images"].as_array().map_or(0, Vec::len);
@@ -211,7 +211,7 @@ fn choose_accounts(window: &Window, count: usize) {
 /// Drags a part by its grip onto another, both counted from 0.
 fn drag_part(window: &Window, from: usize, to: usize) {
     let grip = window.find(&format!("(//*[@class='grip'])[{}]", from + 1));
-    Input::of_the_app().drag_element(window, &grip, &window.field(&format!("Text of part {}", to + 1)));
+    Input::for_dragging(window).drag_element(window, &grip, &window.field(&format!("Text of part {}", to + 1)));
 }
 
 fn of_part(window: &Window, part: usize, item: &str) {

@@ -74,6 +74,9 @@ enum Command {
         /// Only the README's, with this model's answer in the assistant
         #[arg(long, num_args = 2, value_names = ["URL", "MODEL"], conflicts_with_all = ["team", "language"])]
         readme: Vec<String>,
+        /// Take them in this engine instead of the real window
+        #[arg(long)]
+        engine: Option<suite::Engine>,
     },
     /// Give an AI model everyday writing tasks and count those that pass the checks
     Eval(eval::Args),
@@ -171,7 +174,7 @@ fn main() -> ExitCode {
         Command::Supervise(args) => supervise::run(&args),
         Command::Prepare => test::run(&test::Args::build_only()),
         Command::Data => counterparts::install_data(),
-        Command::Shots { team, language, readme } => shots::run(team, language.as_deref(), &readme),
+        Command::Shots { team, language, readme, engine } => shots::run(team, language.as_deref(), &readme, engine),
         Command::Texts(args) => texts::run(&args),
         Command::Bench(args) if args.server => bench::server(),
         Command::Bench(args) => {

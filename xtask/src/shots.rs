@@ -2,11 +2,12 @@
 
 use crate::process::{cargo_dev, cargo_target, root, run as execute, step, target};
 use crate::session::Session;
+use crate::suite::Engine;
 use crate::{prerequisites, texts, ui};
 use anyhow::Result;
 use std::process::Command;
 
-pub fn run(only_team: bool, language: Option<&str>, readme: &[String]) -> Result<()> {
+pub fn run(only_team: bool, language: Option<&str>, readme: &[String], engine: Option<Engine>) -> Result<()> {
     if language == Some("pseudo") {
         texts::write_pseudo()?;
     }
@@ -24,6 +25,7 @@ pub fn run(only_team: bool, language: Option<&str>, readme: &[String]) -> Result
     shots.current_dir(root());
     shots.args([built.join("sendoff-desktop"), built.join("sendoff"), folder]);
     shots.env("SENDOFF_PLUGINS", crate::plugins::build()?);
+    shots.env("SENDOFF_INTERFACE", ui::dist()).envs(engine.map(Engine::variable));
     shots.args(only_team.then_some("team"));
     if !readme.is_empty() {
         shots.arg("readme").args(readme);

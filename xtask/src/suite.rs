@@ -32,6 +32,28 @@ const LAST: &str = "http";
 /// A program that says nothing for so long hangs, and is ended: no test takes half of it.
 const SILENCE: Duration = Duration::from_secs(900);
 
+/// What shows the interface to the window tests.
+#[derive(Debug, Clone, Copy, clap::ValueEnum)]
+pub enum Engine {
+    /// The desktop app
+    Window,
+    /// Chromium, as on Windows
+    Chromium,
+    /// Chromium with a Mac's shortcuts
+    ChromiumMac,
+}
+
+impl Engine {
+    pub const fn variable(self) -> (&'static str, &'static str) {
+        let name = match self {
+            Self::Window => "window",
+            Self::Chromium => "chromium",
+            Self::ChromiumMac => "chromium-mac",
+        };
+        ("SENDOFF_TEST_ENGINE", name)
+    }
+}
+
 /// A built test program.
 #[derive(Debug, Clone)]
 pub struct Program {
@@ -45,6 +67,8 @@ pub struct Program {
     only: Vec<String>,
     /// Whether those are the [`TIMED`] ones.
     is_timed: bool,
+    /// `None` leaves the choice to each window test.
+    engine: Option<Engine>,
 }
 
 /// The test programs that `cargo test` builds for this selection.
@@ -76,6 +100,16 @@ pub fn split_longest(programs: Vec<Program>) -> Result<Vec<Program>> {
         bail!("no test's name starts with {name}: update TIMED in xtask/src/suite.rs");
     }
     Ok(programs)
+}
+
+/// Runs the window tests once in each of these engines, if there are any.
+pub fn in_engines(programs: Vec<Program>, engines: &[Engine]) -> Vec<Program> {
+    let (window, mut programs): (Vec<_>, Vec<_>) =
+        programs.into_iter().partition(|program| program.name == "window" && !engines.is_empty());
+    for engine in engines {
+        programs.extend(window.iter().map(|program| Program { engine: Some(*engine), ..program.clone() }));
+    }
+    programs
 }
 
 /// What a message of cargo tells of a test program; most are about something else.
@@ -110,6 +144,7 @@ fn program(message: &str) -> Result<Option<Program>> {
         is_unit_tests,
         only: Vec::new(),
         is_timed: false,
+        engine: None,
     }))
 }
 
@@ -220,7 +255,7 @@ impl Program {
         let cores = std::thread::available_parallelism().map_or(2, usize::from);
         let threads = if self.is_timed || self.name == "window" { 1 } else { cores * 3 / 2 };
         command.env("RUST_TEST_THREADS", threads.to_string());
-        command.env("SENDOFF_SKIP_LOG", skip_log.path());
+        command.env("SENDOFF_SKIP_LOG", skip_log.path()).envs(self.engine.map(Engine::variable));
         prepare(command.current_dir(&self.folder));
         if let Some(session) = session {
             session.within(&mut command);
@@ -259,9 +294,11 @@ impl Program {
         if !status.success() {
             tally.note_failure();
         }
-        let failed = (!status.success()).then(|| Failed { name: self.name.clone(), report });
+        let name =
+            self.engine.map_or_else(|| self.name.clone(), |engine| format!("{} ({})", self.name, engine.variable().1));
+        let failed = (!status.success()).then(|| Failed { name: name.clone(), report });
         let cpu_s = std::fs::read_to_string(cpu_report)?.parse().ok();
-        Ok(Finished { name: self.name.clone(), took: begun.elapsed(), cpu_s, threads, tally, failed })
+        Ok(Finished { name, took: begun.elapsed(), cpu_s, threads, tally, failed })
     }
 }
 

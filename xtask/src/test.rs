@@ -3,6 +3,7 @@
 //! The tests in `tests/` drive the built programs, the real window and real servers. They find them by the variables set here.
 
 use crate::process::{beside, cargo, cargo_dev, cargo_target, note, run as execute, step};
+use crate::suite::Engine;
 use crate::{counterparts, dist, plugins, prerequisites, suite, ui};
 use anyhow::{Result, ensure};
 use std::path::PathBuf;
@@ -41,6 +42,9 @@ pub struct Args {
     /// Run the long forms too, and use the interface as it is shipped
     #[arg(long)]
     full: bool,
+    /// Run the window tests in this engine, and skip those that can't run there. With --full, the default is all three
+    #[arg(long)]
+    engine: Option<Engine>,
     /// Test the `sendoff-desktop` and `sendoff` that are installed in this folder, such as /usr/bin
     #[arg(long, value_name = "FOLDER")]
     installed: Option<PathBuf>,
@@ -67,6 +71,16 @@ impl Args {
     /// Whether this test program of `testkit` is among the chosen ones.
     fn runs(&self, program: &str) -> bool {
         self.covers(&["testkit"]) && !self.lib && self.test.as_deref().is_none_or(|test| test == program)
+    }
+
+    /// Empty if each window test runs in its usual one.
+    fn engines(&self) -> &[Engine] {
+        match (&self.engine, &self.installed) {
+            (Some(engine), _) => std::slice::from_ref(engine),
+            (None, _) if self.full => &[Engine::Window, Engine::Chromium, Engine::ChromiumMac],
+            (None, Some(_)) => &[Engine::Window],
+            (None, None) => &[],
+        }
     }
 
     /// The arguments that make cargo choose the test programs.
@@ -125,6 +139,7 @@ pub fn run(args: &Args) -> Result<()> {
         ("SENDOFF_TEST_SERVER", folder.join(dist::executable("sendoff-server"))),
         ("SENDOFF_TEST_CHEAP_VAULT", "1".into()),
     ];
+    variables.extend(args.installed.is_none().then(|| ("SENDOFF_INTERFACE", ui::dist())));
     variables.extend(catalogue.map(|folder| ("SENDOFF_PLUGINS", folder)));
     if args.full {
         variables.push(("SENDOFF_FULL_SUITE", "1".into()));
@@ -143,7 +158,7 @@ pub fn run(args: &Args) -> Result<()> {
     if args.filter.is_none() && args.args.is_empty() {
         programs = suite::split_longest(programs)?;
     }
-    suite::run(programs, needs_system, |program| {
+    suite::run(suite::in_engines(programs, args.engines()), needs_system, |program| {
         program.args(&args.filter).args(&args.args).envs(variables.iter().map(|(name, value)| (name, value)));
     })
 }

@@ -8,13 +8,14 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
 
+use super::chromium::{Browser, Engine};
 use crate::http::{answer, client};
 use crate::process::Process;
 use crate::servers::free_port;
 use crate::wait::{Backoff, until};
 
 /// A debug build under load takes its time.
-const PATIENCE: Duration = Duration::from_secs(30);
+pub(super) const PATIENCE: Duration = Duration::from_secs(30);
 
 /// A dialog is closed within this.
 const CLOSING: Duration = Duration::from_secs(1);
@@ -27,6 +28,8 @@ const AFTER_EFFECTS: &str = "(window.__TAURI_INTERNALS__ ? setTimeout : (now) =>
 pub struct Window {
     driver: Process,
     base: String,
+    /// `None` for the real window.
+    pub(super) browser: Option<Browser>,
 }
 
 /// Something on the page.
@@ -36,7 +39,7 @@ pub struct Element<'a> {
     id: String,
 }
 
-/// A key as WebDriver names it.
+/// A key as WebDriver names it. Tests name the keys of a PC, which [`Window::press`] translates for a Mac.
 pub mod key {
     pub const END: &str = "\u{e010}";
     pub const ENTER: &str = "\u{e007}";
@@ -49,6 +52,8 @@ pub mod key {
     pub const UP: &str = "\u{e013}";
     pub const RIGHT: &str = "\u{e014}";
     pub const DOWN: &str = "\u{e015}";
+    pub const BACKSPACE: &str = "\u{e003}";
+    pub const COMMAND: &str = "\u{e03d}";
     pub const DELETE: &str = "\u{e017}";
 }
 
@@ -68,31 +73,6 @@ impl Window {
         Self::begin(command, &json!({ "browserName": "wry", "webkitgtk:browserOptions": started }))
     }
 
-    /// A browser as people have it, to look at pages of a server with. `None` where Chromium is not installed, which is said.
-    ///
-    /// # Panics
-    /// It does not start; or is missing, and this is the continuous integration.
-    pub fn chromium() -> Option<Self> {
-        let program = Path::new("/usr/bin/chromedriver");
-        if !program.exists() {
-            suite::missing("Chromium is not installed");
-            return None;
-        }
-        // Chromium would otherwise contact Google for autofill, password checks and updates
-        let local_only = "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1";
-        // its sandbox does not work for root, as who tests run in containers
-        let arguments = ["--headless=new", "--no-sandbox", "--disable-gpu", "--window-size=800,1000", local_only];
-        Some(Self::begin(Command::new(program), &json!({ "goog:chromeOptions": { "args": arguments } })))
-    }
-
-    /// Runs a command of the Chrome DevTools Protocol.
-    ///
-    /// # Panics
-    /// The browser refuses it.
-    pub fn devtools(&self, command: &str, parameters: &Value) -> Value {
-        self.post("/goog/cdp/execute", &json!({ "cmd": command, "params": parameters })).expect(command)
-    }
-
     /// Plugs a security key in that knows its person (w3.org/TR/webauthn-3, section 11). The browser has none of its own.
     ///
     /// # Panics
@@ -103,7 +83,7 @@ impl Window {
     }
 
     /// Starts a driver, and by it the program that it drives.
-    fn begin(mut command: Command, wanted: &Value) -> Self {
+    pub(super) fn begin(mut command: Command, wanted: &Value) -> Self {
         let port = free_port();
         command.arg(format!("--port={port}"));
         let (driver, driver_url) = (Process::start(command), format!("http://127.0.0.1:{port}"));
@@ -120,7 +100,7 @@ impl Window {
         assert_eq!(status, 200, "no session: {text}\n{}", driver.said());
         let session: Value = serde_json::from_str(&text).expect("JSON");
         let id = session["value"]["sessionId"].as_str().expect("a session");
-        let window = Self { driver, base: format!("{driver_url}/session/{id}") };
+        let window = Self { driver, base: format!("{driver_url}/session/{id}"), browser: None };
         // a script waits for the page to come to rest, which takes long where several stories run at once
         window.post("/timeouts", &json!({ "script": 120_000 })).expect("more time for scripts");
         window
@@ -128,6 +108,9 @@ impl Window {
 
     /// Ends program and driver without a warning.
     pub fn kill(mut self) {
+        if let Some(server) = self.browser.as_mut().and_then(|browser| browser.server.as_mut()) {
+            server.kill();
+        }
         self.driver.kill();
     }
 
@@ -153,7 +136,7 @@ impl Window {
         self.post("/url", &json!({ "url": url })).expect("the page loads");
     }
 
-    fn post(&self, path: &str, body: &Value) -> Result<Value, String> {
+    pub(super) fn post(&self, path: &str, body: &Value) -> Result<Value, String> {
         let (status, text) = answer(client().post(format!("{}{path}", self.base)).json(body));
         let value = serde_json::from_str::<Value>(&text).map_err(|_| text)?["value"].take();
         if status == 200 { Ok(value) } else { Err(value.to_string()) }
@@ -270,20 +253,12 @@ impl Window {
     pub fn press(&self, keys: &[&str]) {
         let open = || self.script("return document.querySelectorAll('dialog[open]').length", &[]).as_u64().unwrap_or(0);
         let before = if keys == [key::ESCAPE] { open() } else { 0 };
-        self.press_at_once(keys);
+        self.type_at_once(keys, "");
         let begun = std::time::Instant::now();
         // one that Escape does not close stays
         while before > 0 && open() == before && begun.elapsed() < CLOSING {
             std::thread::sleep(Duration::from_millis(20));
         }
-    }
-
-    fn press_at_once(&self, keys: &[&str]) {
-        let down = keys.iter().map(|key| json!({ "type": "keyDown", "value": key }));
-        let up = keys.iter().rev().map(|key| json!({ "type": "keyUp", "value": key }));
-        let actions: Vec<Value> = down.chain(up).collect();
-        self.post("/actions", &json!({ "actions": [{ "type": "key", "id": "keyboard", "actions": actions }] }))
-            .expect("keys are pressed");
     }
 
     /// Chooses files in the file field that a CSS selector names, as its dialog would.
@@ -311,6 +286,7 @@ impl Window {
     /// # Panics
     /// The driver does not.
     pub fn type_at_once(&self, chord: &[&str], text: &str) {
+        let chord = if self.engine() == Engine::ChromiumMac { self.on_a_mac(chord) } else { chord.to_vec() };
         let step = |kind: &str, key: &str| json!({ "type": kind, "value": key });
         let down = chord.iter().map(|key| step("keyDown", key));
         let up = chord.iter().rev().map(|key| step("keyUp", key));
@@ -325,12 +301,32 @@ impl Window {
     /// # Panics
     /// The driver does not.
     pub fn resize(&self, width: u32, height: u32) {
-        self.post("/window/rect", &json!({ "width": width, "height": height })).expect("a size");
+        if self.browser.is_some() {
+            self.emulate_screen(width, height, 1);
+        } else {
+            self.post("/window/rect", &json!({ "width": width, "height": height })).expect("a size");
+        }
         let fits = || {
             let inner = self.script("return [window.innerWidth, window.innerHeight]", &[]);
             (inner == json!([width, height])).then_some(())
         };
         until("the window has its size", PATIENCE, fits);
+    }
+
+    /// Zooms a page of 1280 by 800 pixels, as Ctrl and + do.
+    ///
+    /// # Panics
+    /// It stays as it is.
+    pub fn zoom(&self, by: u32) {
+        if self.browser.is_some() {
+            self.emulate_screen(1280 / by, 800 / by, by);
+        } else {
+            let code = "window.__TAURI_INTERNALS__.invoke('plugin:webview|set_webview_zoom', { value: arguments[0] })";
+            self.script(code, &[json!(by)]);
+        }
+        until("the page is zoomed", PATIENCE, || {
+            (self.script("return window.innerWidth", &[]) == 1280 / by).then_some(())
+        });
     }
 
     /// What the page shows, as PNG.
@@ -373,6 +369,13 @@ impl Element<'_> {
     /// How it is passed to a script.
     pub(super) fn reference(&self) -> Value {
         json!({ "element-6066-11e4-a52e-4f735466cecf": self.id })
+    }
+
+    /// Its middle, in the page's pixels.
+    pub(super) fn middle(&self) -> [f64; 2] {
+        let code =
+            "const box = arguments[0].getBoundingClientRect(); return [box.x + box.width / 2, box.y + box.height / 2]";
+        serde_json::from_value(self.window.script(code, &[self.reference()])).expect("a point")
     }
 
     fn is_shown(&self) -> bool {

@@ -9,7 +9,7 @@ use std::time::Duration;
 use serde_json::json;
 use tempfile::TempDir;
 
-use super::{Element, Screen, Window};
+use super::{Element, Engine, Screen, Window};
 use crate::process::Process;
 use crate::wait::until;
 
@@ -20,8 +20,8 @@ const SOURCE: (i32, i32) = (1550, 1150);
 /// Real input for the app's window.
 #[derive(Debug)]
 pub struct Input {
-    /// The X window's id.
-    id: String,
+    /// The X window's id. Chromium has none.
+    id: Option<String>,
     folder: TempDir,
 }
 
@@ -35,7 +35,7 @@ pub struct Clipboard(#[expect(dead_code, reason = "ends the program when it is d
 #[must_use]
 pub struct Drag<'a> {
     input: &'a Input,
-    _source: Process,
+    _source: Option<Process>,
 }
 
 impl Input {
@@ -46,7 +46,18 @@ impl Input {
     pub fn of_the_app() -> Self {
         let id = Screen::with_the_window_of("sendoff-desktop").id().to_string();
         xdotool(&["windowfocus", &id]);
-        Self { id, folder: TempDir::new().expect("a folder") }
+        Self { id: Some(id), folder: TempDir::new().expect("a folder") }
+    }
+
+    /// For a test that only drops files and drags elements, which works in Chromium too.
+    ///
+    /// # Panics
+    /// The window isn't open.
+    pub fn for_dragging(window: &Window) -> Self {
+        if window.engine() == Engine::Window {
+            return Self::of_the_app();
+        }
+        Self { id: None, folder: TempDir::new().expect("a folder") }
     }
 
     /// Presses keys in turn, by xdotool's names: `"ctrl+a ctrl+b Return"`.
@@ -101,11 +112,15 @@ impl Input {
             xdotool(&["mousemove_relative", "--", "-6", "0"]);
             source.said().contains("begun").then_some(())
         });
-        Drag { input: self, _source: source }
+        Drag { input: self, _source: Some(source) }
     }
 
     /// Drags files from another program onto an element that takes them.
     pub fn drop_files(&self, window: &Window, on: &Element<'_>, files: &[&Path]) -> Drag<'_> {
+        if self.id.is_none() {
+            window.drop_in_chromium(on, files);
+            return Drag { input: self, _source: None };
+        }
         let drag = self.drag(files);
         drag.hold_over(window, on);
         drag.release();
@@ -114,6 +129,9 @@ impl Input {
 
     /// Drags one element of the page onto another with the mouse.
     pub fn drag_element(&self, window: &Window, from: &Element<'_>, to: &Element<'_>) {
+        if self.id.is_none() {
+            return window.drag_in_chromium(from, to);
+        }
         self.point_at(window, from);
         xdotool(&["mousedown", "1"]);
         let begun = "window.testDragged = false; addEventListener('dragstart', () => window.testDragged = true, { once: true })";
@@ -127,24 +145,36 @@ impl Input {
     }
 
     /// Moves the mouse to the middle of an element.
+    ///
+    /// # Panics
+    /// This isn't the real window.
     pub fn point_at(&self, window: &Window, element: &Element<'_>) {
         let code = "const box = arguments[0].getBoundingClientRect(); \
             return [box.x + box.width / 2, box.y + box.height / 2].map(at => Math.round(at * devicePixelRatio))";
         let middle = window.script(code, &[element.reference()]);
-        xdotool(&["mousemove", "--window", &self.id, &middle[0].to_string(), &middle[1].to_string()]);
+        let id = self.id.as_deref().expect("the real window");
+        xdotool(&["mousemove", "--window", id, &middle[0].to_string(), &middle[1].to_string()]);
     }
 
-    /// Moves a drag over an element until the page has accepted it a few times, by when the source has heard so.
     fn hold_over(&self, window: &Window, element: &Element<'_>) {
-        let count = "window.testAccepted = 0; window.testDrag?.abort(); window.testDrag = new AbortController(); \
-            addEventListener('dragover', (event) => window.testAccepted += event.defaultPrevented, { signal: testDrag.signal })";
         self.point_at(window, element);
-        window.script(count, &[]);
         let mut step = 1;
-        until("the page accepts the drag", PATIENCE, || {
+        window.until_the_drag_is_accepted(|| {
             step = -step;
             xdotool(&["mousemove_relative", "--", &step.to_string(), "0"]);
-            (window.script("return window.testAccepted >= arguments[0]", &[json!(3)]) == true).then_some(())
+        });
+    }
+}
+
+impl Window {
+    /// Moves a drag until the page has accepted it a few times, by when the source has heard so.
+    pub(super) fn until_the_drag_is_accepted(&self, mut move_it: impl FnMut()) {
+        let count = "window.testAccepted = 0; window.testDrag?.abort(); window.testDrag = new AbortController(); \
+            addEventListener('dragover', (event) => window.testAccepted += event.defaultPrevented, { signal: testDrag.signal })";
+        self.script(count, &[]);
+        until("the page accepts the drag", PATIENCE, || {
+            move_it();
+            (self.script("return window.testAccepted >= arguments[0]", &[json!(3)]) == true).then_some(())
         });
     }
 }

@@ -1,6 +1,7 @@
-//! The real window, driven as a person would: through WebDriver, on the screen and session bus that the test runs in.
+//! The interface, driven through WebDriver: in the real window on the test's screen and session bus, or in Chromium.
 
 mod axe;
+mod chromium;
 mod driver;
 mod input;
 mod page;
@@ -8,6 +9,7 @@ mod screen;
 mod session;
 
 pub use axe::Axe;
+pub use chromium::Engine;
 pub use driver::{Element, Window, key};
 pub use input::{Clipboard, Drag, Input};
 pub use screen::Screen;

@@ -1,0 +1,60 @@
+//! Where each journey runs (ADR 195). One that isn't listed runs in Chromium, and in any engine that `SENDOFF_TEST_ENGINE` names.
+//!
+//! The lists hold the beginnings of test names.
+
+use testkit::window::Engine;
+
+/// These need the desktop, and run only in the real window.
+const NATIVE: &[&str] = &[
+    // the tray, notifications, links to the app, and closing the window
+    "approvals::ada_makes_a_chain_",
+    "first_day::",
+    "in_background::",
+    "scheduling::",
+    "started_again::",
+    "teams::",
+    "tray::",
+    // the system's keyboard, clipboard, dialogs and language
+    "library::",
+    "planner::",
+    "reports::save_as_",
+    "system_input::",
+    "translations::the_first_start_",
+    "website::a_week_",
+    "x::",
+    // the shell's own work, and the web view's storage
+    "kept::",
+    "shut_in::",
+    "unloading::",
+    "updates::",
+];
+
+/// The main journeys. They run in the real window unless another engine is asked for.
+const MAIN: &[&str] = &["calendar::", "clicks::", "everyday::", "onboarding::", "writing::"];
+
+/// These run only in Chromium, as this system.
+const BROWSER: &[(&str, Engine)] = &[("browser::on_a_mac_", Engine::ChromiumMac), ("browser::", Engine::Chromium)];
+
+/// The current test's engine. `None`, and the test is skipped, if it can't run in the one that was asked for.
+pub fn of_this_test() -> Option<Engine> {
+    let test = std::thread::current().name().expect("a test's thread has its name").to_owned();
+    let is_in = |list: &[&str]| list.iter().any(|start| test.starts_with(start));
+    let browser = BROWSER.iter().find_map(|(start, engine)| test.starts_with(start).then_some(*engine));
+    let only = browser.or(is_in(NATIVE).then_some(Engine::Window));
+    let usual = only.unwrap_or(if is_in(MAIN) { Engine::Window } else { Engine::Chromium });
+    let engine = Engine::forced().unwrap_or(usual);
+    if only.is_some_and(|only| only != engine) {
+        testkit::suite::skip("runs only in another engine");
+        return None;
+    }
+    Some(engine)
+}
+
+#[test]
+fn every_listed_journey_exists() {
+    let listed = std::process::Command::new(std::env::current_exe().unwrap()).arg("--list").output().unwrap().stdout;
+    let listed = String::from_utf8(listed).unwrap();
+    for start in NATIVE.iter().chain(MAIN).chain(BROWSER.iter().map(|(start, _)| start)) {
+        assert!(listed.lines().any(|test| test.starts_with(start)), "no test's name starts with {start}");
+    }
+}
