@@ -52,11 +52,29 @@ fn main() {
     let manifest = tauri_build::AppManifest::new().permissions_path_pattern(COMMANDS);
     let attributes = tauri_build::Attributes::new()
         .capabilities_path_pattern("./src-tauri/capabilities/*.json")
-        .app_manifest(manifest);
+        .app_manifest(manifest)
+        .windows_attributes(link_for_windows());
     if let Err(error) = tauri_build::try_build(attributes) {
         println!("cargo:warning={error:#}");
         std::process::exit(1);
     }
+}
+
+/// Gives Microsoft's linker its arguments, and returns what is left for Tauri to embed.
+fn link_for_windows() -> tauri_build::WindowsAttributes {
+    if std::env::var("CARGO_CFG_TARGET_ENV").as_deref() != Ok("msvc") {
+        return tauri_build::WindowsAttributes::new();
+    }
+    // the main thread's stack as on Linux and macOS, instead of 1 MB
+    println!("cargo:rustc-link-arg-bins=/STACK:8388608");
+    // A program with dialogs fails to load unless its manifest asks for Common Controls 6. Tauri's manifest goes only into the
+    // window's executable, while the linker's reaches the unit tests too: https://github.com/tauri-apps/tauri/issues/13419
+    println!("cargo:rustc-link-arg=/MANIFEST:EMBED");
+    println!(
+        "cargo:rustc-link-arg=/MANIFESTDEPENDENCY:type='win32' name='Microsoft.Windows.Common-Controls' version='6.0.0.0' \
+         processorArchitecture='*' publicKeyToken='6595b64144ccf1df' language='*'"
+    );
+    tauri_build::WindowsAttributes::new_without_app_manifest()
 }
 
 /// Writes the permission that allows every command. `capabilities/main.json` grants it to the window.

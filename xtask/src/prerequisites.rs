@@ -12,10 +12,11 @@ pub fn for_building() -> Result<()> {
     if cfg!(target_os = "macos") && !crate::process::succeeds(Command::new("xcode-select").arg("-p")) {
         bail!("the compiler of macOS is missing. Run:\n\n    xcode-select --install\n");
     }
-    if cfg!(windows) && !on_path("perl") {
-        bail!(
-            "Perl is missing, which builds the database's encryption. Run:\n\n    winget install StrawberryPerl.StrawberryPerl\n"
-        );
+    if cfg!(target_env = "msvc") {
+        // in the order in which `openssl-src` looks
+        let perl = ["OPENSSL_SRC_PERL", "PERL"].into_iter().find_map(std::env::var_os);
+        let system = output(Command::new(perl.unwrap_or_else(|| "perl".into())).args(["-e", "print $^O"]));
+        check_windows_perl(system.ok().as_deref())?;
     }
     if cfg!(windows) && !windows_has_webview() {
         bail!(
@@ -24,6 +25,19 @@ pub fn for_building() -> Result<()> {
         );
     }
     Ok(())
+}
+
+/// OpenSSL needs a Perl that writes Windows paths. `system` is Perl's name for the system that it runs on, if it ran.
+fn check_windows_perl(system: Option<&str>) -> Result<()> {
+    const INSTALL: &str = "winget install StrawberryPerl.StrawberryPerl";
+    match system {
+        Some("MSWin32") => Ok(()),
+        None => bail!("Perl is missing, which builds the database's encryption. Run:\n\n    {INSTALL}\n"),
+        Some(_) => bail!(
+            "the Perl of Git Bash, MSYS2 or Cygwin can't build the database's encryption. Run:\n\n    {INSTALL}\n    \
+             export OPENSSL_SRC_PERL=C:/Strawberry/perl/bin/perl.exe\n"
+        ),
+    }
 }
 
 /// Everything that the suite needs on top.
@@ -71,4 +85,18 @@ fn windows_has_webview() -> bool {
     [r"HKLM\SOFTWARE\WOW6432Node\", r"HKLM\SOFTWARE\", r"HKCU\Software\"].iter().any(|hive| {
         crate::process::succeeds(Command::new("reg").args(["query", &format!("{hive}{CLIENT}"), "/v", "pv"]))
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_native_perl_passes_on_windows() {
+        check_windows_perl(Some("MSWin32")).unwrap();
+        for git_bash in ["msys", "cygwin"] {
+            assert!(check_windows_perl(Some(git_bash)).unwrap_err().to_string().contains("OPENSSL_SRC_PERL"));
+        }
+        assert!(check_windows_perl(None).unwrap_err().to_string().starts_with("Perl is missing"));
+    }
 }
