@@ -56,6 +56,7 @@ mod mcp;
 mod mentions;
 mod metrics;
 mod minute;
+mod on_windows;
 mod organisation_apps;
 mod personas;
 mod phone;

@@ -10,6 +10,7 @@ mod dist;
 mod eval;
 mod install;
 mod isolation;
+mod platforms;
 mod plugins;
 mod prerequisites;
 mod process;
@@ -88,6 +89,8 @@ enum Command {
     Sim(SimArgs),
     /// Check the rules of docs/architecture.md
     Tidy,
+    /// Type-check and lint the workspace for macOS and Windows, on Linux
+    Platforms(platforms::Args),
     /// Cross-build the Windows executables
     Windows(WindowsArgs),
 }
@@ -158,6 +161,9 @@ struct WindowsArgs {
     /// Build with optimisations
     #[arg(long)]
     release: bool,
+    /// Build the command line and the server instead, and test them under Wine
+    #[arg(long, conflicts_with = "release")]
+    test: bool,
 }
 
 fn main() -> ExitCode {
@@ -192,6 +198,8 @@ fn main() -> ExitCode {
         Command::Sim(args) => sim::run(&args),
         Command::Eval(args) => eval::evaluate(&args),
         Command::Tidy => tidy::run(),
+        Command::Platforms(args) => platforms::check(&args),
+        Command::Windows(args) if args.test => windows::test(),
         Command::Windows(args) => windows::build(args.release),
     };
     process::exit_code(outcome)
