@@ -20,6 +20,22 @@ jobs:
   linux:
     uses: ./.github/workflows/suite.yml
 
+  platforms:
+    runs-on: ubuntu-24.04
+    container: rust:1.95-bookworm
+    timeout-minutes: 60
+    env:
+      CARGO_INCREMENTAL: "0"
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: rustup component add clippy
+      - uses: Swatinem/rust-cache@6323deb102c322ba6fcbdcafc7e3dddab59af2b6 # v2.9.2
+        with:
+          save-if: ${{ github.ref == 'refs/heads/main' }}
+      - run: cargo xtask platforms
+
   headless:
     strategy:
       fail-fast: false
@@ -33,8 +49,6 @@ jobs:
       OPENSSL_SRC_PERL: C:/Strawberry/perl/bin/perl.exe
       RUSTUP_TOOLCHAIN: "1.95"
     steps:
-      - name: Keep line endings as they are committed
-        run: git config --global core.autocrlf false
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
@@ -58,11 +72,18 @@ jobs:
         run: |
           cargo xtask ui --quick
           cargo build --locked --package features --package sendoff --bin sendoff-desktop
+      - run: .github/scripts/check-start target/debug/sendoff-desktop target/start
       # With CI set, a test fails instead of skipping when its server is missing. The run's summary counts the skips.
       - name: Headless tests
+        if: ${{ !cancelled() }}
         run: env -u CI cargo xtask test -p testkit --test headless
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
         with:
           name: test-times-${{ runner.os }}
           path: target/test-times.tsv
+      - if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: start-${{ runner.os }}
+          path: target/start/

@@ -14,6 +14,24 @@ jobs:
     with:
       full: true
 
+  installers:
+    uses: ./.github/workflows/installers.yml
+
+  wine:
+    runs-on: ubuntu-24.04
+    container:
+      image: rust:1.95-bookworm
+      options: --init
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 22
+      - run: cargo xtask windows --test
+
   # The suite's builds share their cargo features, so its server has SQLCipher. The shipped one has plain SQLite.
   images:
     strategy:

@@ -13,7 +13,6 @@ defaults:
     shell: bash
 
 env:
-  SENDOFF_UPDATE_URL: ${{ github.server_url }}/${{ github.repository }}/releases/latest/download/latest.json
   SENDOFF_UPDATE_KEY: ${{ vars.SENDOFF_UPDATE_KEY }}
   IMAGES: sendoff-server sendoff-server-ffmpeg sendoff-publisher sendoff-machine
 
@@ -31,60 +30,13 @@ jobs:
           [ "$GITHUB_REF_NAME" = "v$version" ] || { echo "::error::Cargo.toml has version $version"; exit 1; }
           [ -n "$SENDOFF_UPDATE_KEY" ] || { echo "::error::Set the repository variable SENDOFF_UPDATE_KEY"; exit 1; }
 
-  # These jobs run every dependency's build script, so they get no secret.
   installers:
     needs: check
-    strategy:
-      matrix:
-        include:
-          # Debian 12 sets the oldest glibc that the installers run on
-          - { os: ubuntu-24.04, container: "rust:1.95-bookworm", bundles: "deb,appimage" }
-          - { os: windows-2025, bundles: "msi,nsis" }
-          - { os: macos-15, bundles: "app,dmg", arch: aarch64 }
-          - { os: macos-15-intel, bundles: "app,dmg", arch: x64 }
-    runs-on: ${{ matrix.os }}
-    container: ${{ matrix.container }}
-    timeout-minutes: 240
-    env:
-      # Git Bash's own Perl can't configure OpenSSL for SQLCipher; only Windows builds it
-      OPENSSL_SRC_PERL: C:/Strawberry/perl/bin/perl.exe
-      # an ad hoc signature; macOS calls a download without any signature damaged
-      APPLE_SIGNING_IDENTITY: "-"
-    steps:
-      - name: Keep line endings as they are committed
-        run: git config --global core.autocrlf false
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v7
-        with:
-          node-version: 22
-          package-manager-cache: false
-      - if: runner.os == 'Linux'
-        run: apt-get update && apt-get install -y --no-install-recommends cmake file xdg-utils
-      - if: runner.os != 'Linux'
-        run: rustup toolchain install 1.95 --profile minimal && rustup default 1.95
-      - run: .github/scripts/build-ggml-program llama-server target/llama
-      - run: .github/scripts/build-ggml-program whisper-cli target/whisper
-      - name: Build the installers
-        env:
-          BUNDLES: ${{ matrix.bundles }}
-          EXE: ${{ runner.os == 'Windows' && '.exe' || '' }}
-        run: |
-          cargo xtask dist --bundles "$BUNDLES" --llama-server "target/llama/llama-server$EXE" --whisper-cli "target/whisper/whisper-cli$EXE"
-          cp target/llama/LICENSE target/installers/llama.cpp-LICENSE.txt
-          cp target/whisper/LICENSE target/installers/whisper.cpp-LICENSE.txt
-      - name: Pack the app for the updater
-        if: runner.os == 'macOS'
-        env:
-          ARCH: ${{ matrix.arch }}
-          COPYFILE_DISABLE: "1"
-        run: tar -czf "target/installers/Sendoff_${GITHUB_REF_NAME#v}_$ARCH.app.tar.gz" -C target/bundler/release/bundle/macos Sendoff.app
-      - uses: actions/upload-artifact@v7
-        with:
-          name: ${{ matrix.os }}
-          path: target/installers/
-          if-no-files-found: error
+    uses: ./.github/workflows/installers.yml
+    with:
+      sign: true
+    # without this, a called workflow doesn't see its environment's secrets
+    secrets: inherit
 
   archives:
     needs: check
@@ -211,6 +163,7 @@ jobs:
           persist-credentials: false
       - uses: actions/download-artifact@v8
         with:
+          pattern: "{installers-*,archive-*,sbom}"
           path: assets
           merge-multiple: true
       - run: .github/scripts/pack-deploy "ghcr.io/${GITHUB_REPOSITORY_OWNER,,}" assets

@@ -32,9 +32,15 @@ pub struct Args {
     /// Ship this self-contained whisper-cli, so that transcribing needs no separate installation
     #[arg(long, value_name = "FILE")]
     pub whisper_cli: Option<PathBuf>,
+    /// Stop when the programs are in target/bundler, so that a machine with the certificates can bundle them
+    #[arg(long, conflicts_with = "bundles")]
+    pub no_bundle: bool,
 }
 
 pub fn run(args: &Args) -> Result<()> {
+    if args.no_bundle {
+        return stage(args).map(drop);
+    }
     let bundles = bundle(args)?;
     let folder = target().join("installers");
     recreate(&folder)?;
@@ -68,6 +74,23 @@ pub fn build(more: &[&str]) -> Result<PathBuf> {
 
 /// Builds and bundles the programs. Returns the bundler's output, which has one folder for each format.
 pub fn bundle(args: &Args) -> Result<PathBuf> {
+    let npx = if cfg!(windows) { "npx.cmd" } else { "npx" };
+    output(Command::new(npx).args(["--yes", TAURI_CLI, "--version"]))
+        .context("the bundler needs Node (https://nodejs.org)")?;
+    let stage = stage(args)?;
+    step("bundling");
+    let mut bundler = Command::new(npx);
+    bundler.current_dir(root()).env("CARGO_TARGET_DIR", &stage);
+    bundler.args(["--yes", TAURI_CLI, "bundle", "--ci", "--config"]).arg(stage.join("config.json"));
+    if !args.bundles.is_empty() {
+        bundler.arg("--bundles").args(&args.bundles);
+    }
+    execute(&mut bundler)?;
+    Ok(stage.join("release/bundle"))
+}
+
+/// Builds the programs, and returns the folder that holds them and the bundler's configuration.
+fn stage(args: &Args) -> Result<PathBuf> {
     // refuse a mistake before the long build
     if let Some(file) = &args.llama_server {
         ensure!(file.is_file(), "--llama-server: {} is not a file", file.display());
@@ -76,12 +99,8 @@ pub fn bundle(args: &Args) -> Result<PathBuf> {
         ensure!(file.is_file(), "--whisper-cli: {} is not a file", file.display());
     }
     let update_key = update_key(|name| std::env::var(name).ok().filter(|value| !value.is_empty()))?;
-    let npx = if cfg!(windows) { "npx.cmd" } else { "npx" };
-    output(Command::new(npx).args(["--yes", TAURI_CLI, "--version"]))
-        .context("the bundler needs Node (https://nodejs.org)")?;
     let built = build(&[])?;
 
-    step("bundling");
     // the bundler reads from `release` in cargo's target folder and writes into the executable, so it gets a copy
     let stage = target().join("bundler");
     let release = stage.join("release");
@@ -99,15 +118,7 @@ pub fn bundle(args: &Args) -> Result<PathBuf> {
     }
     let config = stage.join("config.json");
     fs::write(&config, configuration(&sidecars, &built.join(plugins::FOLDER), update_key.as_deref()).to_string())?;
-
-    let mut bundler = Command::new(npx);
-    bundler.current_dir(root()).env("CARGO_TARGET_DIR", &stage);
-    bundler.args(["--yes", TAURI_CLI, "bundle", "--ci", "--config"]).arg(config);
-    if !args.bundles.is_empty() {
-        bundler.arg("--bundles").args(&args.bundles);
-    }
-    execute(&mut bundler)?;
-    Ok(release.join("bundle"))
+    Ok(stage)
 }
 
 /// A program's file name on this system.
@@ -176,6 +187,13 @@ mod tests {
             fs::write(file, "").unwrap();
         }
         assert_eq!(installers(bundles.path()).unwrap(), published.map(|name| bundles.path().join(name)));
+    }
+
+    #[test]
+    fn releases_use_the_same_bundler() {
+        for file in [".github/scripts/bundle", ".github/workflows/release.yml"] {
+            assert!(fs::read_to_string(root().join(file)).unwrap().contains(TAURI_CLI), "{file}");
+        }
     }
 
     #[test]
