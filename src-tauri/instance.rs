@@ -34,6 +34,10 @@ fn started_again(app: &AppHandle, arguments: Vec<String>) {
     match Arguments::parse(arguments) {
         Ok(arguments) => {
             if let Some(link) = arguments.link {
+                // a notification's button needs no window
+                if crate::notifications::follow(app, &link) {
+                    return;
+                }
                 crate::links::receive(app, link);
             }
             if !arguments.hidden {

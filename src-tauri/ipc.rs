@@ -3,9 +3,10 @@
 //! A call comes here only if the window's capability grants the command. Tauri's own way, a function per command, would be a second
 //! table beside the contract's.
 
-use std::sync::Arc;
+use std::sync::{Arc, Once};
 
-use bridge::{Call, Program};
+use bridge::{Call, Program, Remedy};
+use contract::ApiError;
 use tauri::ipc::{Invoke, InvokeBody, InvokeResolver, Response};
 use tauri::{AppHandle, Manager, Wry};
 
@@ -33,17 +34,15 @@ fn answer(app: AppHandle, call: Call, resolver: InvokeResolver<Wry>) {
             Ok(Response::new(answer.into_bytes()))
         }),
         Call::NextEvents { after } => {
+            // the page asks for events once it is drawn. The release workflow waits for this line
+            static SHOWN: Once = Once::new();
+            if program(&app).running().is_some() {
+                SHOWN.call_once(|| tracing::info!("the first screen is shown"));
+            }
             resolver.respond_async(async move { Ok(app.state::<Shell>().happened.after(after).await) });
         }
         Call::StartError => resolver.respond_async(async move { Ok(program(&app).host().await.err()) }),
-        Call::RepairProfile(how) => resolver.respond_async(async move {
-            let host = program(&app).remedy(how).await?;
-            crate::events::forward(&app, &host);
-            // commands wait for the engine to start, but not for a repair
-            app.state::<Shell>().happened.add(bridge::everything_changed());
-            app.state::<Shell>().opened.notify_one();
-            Ok(())
-        }),
+        Call::RepairProfile(how) => resolver.respond_async(async move { Ok(repair(&app, how).await?) }),
         Call::Quit => resolver.respond_async(async move {
             app.exit(0);
             Ok(())
@@ -59,6 +58,20 @@ fn answer(app: AppHandle, call: Call, resolver: InvokeResolver<Wry>) {
             resolver.resolve(());
         }
     }
+}
+
+/// Tries again to open a workspace that didn't open at the start.
+pub async fn repair(app: &AppHandle, how: Remedy) -> Result<(), ApiError> {
+    static OPENED: Once = Once::new();
+    let host = program(app).remedy(how).await?;
+    // the user and the keyring may both have opened it
+    OPENED.call_once(|| {
+        crate::events::forward(app, &host);
+        // commands wait for the engine to start, but not for a repair
+        app.state::<Shell>().happened.add(bridge::everything_changed());
+        app.state::<Shell>().opened.notify_one();
+    });
+    Ok(())
 }
 
 fn program(app: &AppHandle) -> Arc<Program> {

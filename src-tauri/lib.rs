@@ -6,13 +6,19 @@
 mod ahead;
 mod arguments;
 mod autostart;
+#[cfg(any(windows, test))]
+mod browser_keys;
 mod events;
+mod failure;
 #[cfg(all(unix, not(target_os = "macos")))]
 mod files;
 mod instance;
 mod ipc;
 mod links;
 mod locked;
+#[cfg(target_os = "macos")]
+mod macos;
+mod menu;
 mod navigation;
 mod notifications;
 mod save_dialog;
@@ -49,7 +55,7 @@ pub fn run(arguments: impl IntoIterator<Item = String>) -> ExitCode {
     match adapters::place(parsed.profile.as_deref()).map_err(Into::into).and_then(|place| start::start(parsed, place)) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            eprintln!("Sendoff could not start: {error}");
+            failure::report(texts::texts(contract::program::Language::default()), &error);
             ExitCode::FAILURE
         }
     }

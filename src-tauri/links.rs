@@ -7,16 +7,22 @@ use std::path::PathBuf;
 
 use adapters::links::Handler;
 use bridge::Program;
+use engine::ports::Opens;
 use tauri::{AppHandle, Manager, Wry};
 use tauri_plugin_deep_link::{DeepLink, DeepLinkExt as _};
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 
 /// Takes links from the start of the process on.
 #[derive(Clone)]
-pub struct Inbox(UnboundedSender<String>);
+pub struct Inbox(UnboundedSender<Arrival>);
 
 /// The links that the engine has not followed yet, in order.
-pub struct Pending(UnboundedReceiver<String>);
+pub struct Pending(UnboundedReceiver<Arrival>);
+
+enum Arrival {
+    Link(String),
+    Notification(Opens),
+}
 
 pub fn channel() -> (Inbox, Pending) {
     let (sender, receiver) = unbounded_channel();
@@ -26,19 +32,27 @@ pub fn channel() -> (Inbox, Pending) {
 impl Inbox {
     fn put(&self, link: String) {
         // fails only while the program ends
-        let _ = self.0.send(link);
+        let _ = self.0.send(Arrival::Link(link));
     }
 }
 
 impl Pending {
     /// Hands each link to the engine, whose strict parser decides what it is.
     pub async fn follow(mut self, program: &Program) {
-        while let Some(link) = self.0.recv().await {
-            if let Ok(host) = program.host().await {
-                host.deep_link(&link).await;
+        while let Some(arrival) = self.0.recv().await {
+            match (program.host().await, arrival) {
+                (Ok(host), Arrival::Link(link)) => host.deep_link(&link).await,
+                (Ok(host), Arrival::Notification(opens)) => host.lead_to(opens).await,
+                (Err(_), _) => {}
             }
         }
     }
+}
+
+/// Shows what a notification leads to, once the workspace is open.
+pub fn lead_to(app: &AppHandle, opens: Opens) {
+    // fails only while the program ends
+    let _ = app.state::<Inbox>().0.send(Arrival::Notification(opens));
 }
 
 /// Call this before the event loop runs.

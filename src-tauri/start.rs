@@ -5,7 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bridge::Program;
-use engine::ports::{Opens, Place};
+use contract::program::Language;
+use engine::ports::Place;
 use tauri::plugin::TauriPlugin;
 use tauri::{App, AppHandle, Context, Manager, RunEvent, WindowEvent, Wry};
 
@@ -14,7 +15,7 @@ use crate::links::{self, Pending};
 use crate::notifications::WindowNotifier;
 use crate::save_dialog::WithDialog;
 use crate::shell::Shell;
-use crate::{ahead, autostart, events, instance, ipc, stop, tray, updates, window};
+use crate::{ahead, autostart, events, failure, instance, ipc, menu, stop, tray, updates, window};
 
 /// The tray's library and the system's tools for links take the processors that the first screen needs.
 const AFTER_THE_FIRST_SCREEN: Duration = Duration::from_secs(2);
@@ -42,6 +43,8 @@ pub fn start(arguments: Arguments, place: Place) -> Result<(), Box<dyn std::erro
         .with_state_flags(window::remembered())
         .build();
     let link = arguments.link.clone();
+    #[cfg(target_os = "macos")]
+    crate::macos::check_spelling();
     // a second instance exits in `build`, and Xlib's cleanup would crash a thread that is still opening the display (ADR 146)
     adapters::skip_exit_handlers(0);
     // the window system is reached for in here, and not reaching it is a panic
@@ -49,7 +52,7 @@ pub fn start(arguments: Arguments, place: Place) -> Result<(), Box<dyn std::erro
     adapters::restore_exit_handlers();
     let app = built.map_err(|_| "could not connect to the desktop session")??;
     links::listen(app.handle());
-    if let Some(link) = link {
+    if let Some(link) = link.filter(|link| !crate::notifications::follow(app.handle(), link)) {
         links::receive(app.handle(), link);
     }
     app.run(happened);
@@ -64,14 +67,16 @@ fn build(context: Context, state: TauriPlugin<Wry>, arguments: Arguments, place:
     let builder = tauri::Builder::default().manage(inbox).manage(updates::restart_environment(named));
     #[cfg(target_os = "macos")]
     let builder = builder.on_web_content_process_terminate(|page| window::load_again(page.app_handle()));
+    // before all others: a second start ends here
+    let builder = builder.plugin(instance::plugin());
+    #[cfg(all(unix, not(target_os = "macos")))]
+    let builder = builder.plugin(tauri_plugin_notification::init());
     builder
-        // before all others: a second start ends here
-        .plugin(instance::plugin())
         .plugin(state)
         .plugin(tauri_plugin_deep_link::init())
         .plugin(tauri_plugin_dialog::init())
-        .plugin(tauri_plugin_notification::init())
         .plugin(at_login)
+        .on_menu_event(menu::chosen)
         .invoke_handler(ipc::handle)
         .on_window_event(|window, event| {
             if let WindowEvent::CloseRequested { api, .. } = event {
@@ -82,7 +87,9 @@ fn build(context: Context, state: TauriPlugin<Wry>, arguments: Arguments, place:
         .setup(move |app| {
             if let Err(error) = set_up(app, arguments, place, pending) {
                 // passed on, it would be a panic that names a line of the library
-                eprintln!("Sendoff could not start: {error}");
+                let language = app.try_state::<Shell>().map_or_else(Language::default, |shell| shell.language());
+                failure::report(crate::texts::texts(language), &error);
+                adapters::skip_exit_handlers(1);
                 std::process::exit(1);
             }
             Ok(())
@@ -97,14 +104,20 @@ fn set_up(
     pending: Pending,
 ) -> Result<(), Box<dyn std::error::Error>> {
     let handle = app.handle().clone();
-    let notifier = WindowNotifier::new(&handle, open)?;
+    let notifier = WindowNotifier::new(&handle)?;
     let mut ports = adapters::ports(notifier.clone())?;
     ports.opener = Arc::new(WithDialog { app: handle.clone(), system: ports.opener });
+    let keyring = adapters::SystemKeyring::default();
+    ports.keyring = Arc::new(keyring.clone());
     let (folder, clock) = (place.profile.join("window"), Arc::clone(&ports.clock));
     let named = arguments.profile.is_some().then(|| place.profile.clone());
     let program = Program::new(place, ports);
     app.manage(Shell::new(Arc::clone(&program), notifier, clock, folder));
     updates::set_up(&handle)?;
+    menu::refresh(&handle);
+    #[cfg(target_os = "macos")]
+    crate::macos::ask_before_quitting(&handle);
+    tauri::async_runtime::spawn(crate::locked::unlock_when_allowed(handle.clone(), keyring));
 
     // opens the profile while the web view starts
     let starting = handle.clone();
@@ -134,17 +147,6 @@ fn set_up(
         crate::unload::release_memory();
     })?;
     Ok(())
-}
-
-/// A notification was clicked.
-fn open(app: &AppHandle, opens: Opens) {
-    window::open(app);
-    let program = Arc::clone(&app.state::<Shell>().program);
-    tauri::async_runtime::spawn(async move {
-        if let Ok(host) = program.host().await {
-            host.lead_to(opens).await;
-        }
-    });
 }
 
 fn happened(app: &AppHandle, event: RunEvent) {

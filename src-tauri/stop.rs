@@ -40,20 +40,20 @@ pub fn on_signals(app: &AppHandle) {
     let _ = app;
 }
 
-/// Quits from the tray. The page first saves what was typed, and asks if posts are still scheduled.
+/// Quits from the tray, the menu bar or the Dock. The page first saves what was typed, and asks if posts are still scheduled.
 pub fn once_stored(app: &AppHandle) {
     // where no profile is open nobody has typed anything
     let Some(host) = app.state::<Shell>().program.running() else { return app.exit(0) };
     let app = app.clone();
     tauri::async_runtime::spawn(async move {
-        let mut patience = ANSWER;
-        if app.get_webview_window(window::MAIN).is_none() {
-            if !host.run(GetUpcoming {}).await.is_ok_and(|upcoming| upcoming.posts > 0 || upcoming.withdrawing) {
-                return app.exit(0);
-            }
+        let has_page = app.get_webview_window(window::MAIN).is_some();
+        if host.run(GetUpcoming {}).await.is_ok_and(|upcoming| upcoming.posts > 0 || upcoming.withdrawing) {
+            // the page will ask, and macOS may have suspended a hidden one
             window::open(&app);
-            patience = FIRST_ANSWER;
+        } else if !has_page {
+            return app.exit(0);
         }
+        let patience = if has_page { ANSWER } else { FIRST_ANSWER };
         let shell = app.state::<Shell>();
         if ends(&shell.stays, || shell.happened.add(Event::Quit), shell.clock.sleep(patience)).await {
             app.exit(0);

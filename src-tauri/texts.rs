@@ -1,7 +1,8 @@
-//! The texts of the tray and of the shell's own notifications, from `locales/*/desktop-*.ftl`.
+//! The texts of the menus and of the shell's own notifications, from `locales/*/desktop-*.ftl`.
 
 locale::texts! {
     "desktop-":
+    menu,
     notices,
     tray,
 }

@@ -93,6 +93,7 @@ pub fn refresh(app: &AppHandle) {
             && let Ok(program) = host.run(GetProgram {}).await
         {
             shell.speak(program.settings.language);
+            crate::menu::refresh(&app);
             // the sample has settings of its own
             if !program.sample {
                 crate::autostart::follow(&app, program.settings.start_at_login);

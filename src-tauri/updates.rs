@@ -5,6 +5,7 @@
 mod daily;
 mod download;
 mod install;
+mod keychain;
 mod source;
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

@@ -34,14 +34,24 @@ pub fn open(app: &AppHandle) {
     if let Some(window) = app.get_webview_window(MAIN) {
         return reveal(&window);
     }
-    let handle = app.clone();
-    let asked = app.run_on_main_thread(move || {
-        if let Err(error) = make(&handle) {
-            tracing::error!(error.message = %error, "the window could not be made");
-        }
+    // On the main thread `run_on_main_thread` runs at once, and WebView2 hangs if a view is built inside the handler of a second
+    // start, a menu or a command. From another thread, it waits for the event loop's next turn.
+    let app = app.clone();
+    tauri::async_runtime::spawn(async move {
+        let handle = app.clone();
+        // the program is ending if this fails
+        let _ = app.run_on_main_thread(move || make_or_reveal(&handle));
     });
-    if let Err(error) = asked {
-        tracing::error!(error.message = %error, "the window could not be made");
+}
+
+fn make_or_reveal(app: &AppHandle) {
+    // several requests may have waited for the same window
+    if let Some(window) = app.get_webview_window(MAIN) {
+        reveal(&window);
+    } else if let Err(error) = make(app) {
+        // publishing goes on, so the dialog must not hold up the event loop
+        let (texts, reason) = (app.state::<Shell>().texts(), error.to_string());
+        tauri::async_runtime::spawn_blocking(move || crate::failure::report(texts, &reason));
     }
 }
 
@@ -63,6 +73,8 @@ pub fn make(app: &AppHandle) -> tauri::Result<()> {
         // pages take files and dragged posts themselves; what is dropped elsewhere is a navigation, which is denied
         .disable_drag_drop_handler()
         .zoom_hotkeys_enabled(true)
+        // WebView2 would keep what is typed into forms, outside the workspace's encryption
+        .general_autofill_enabled(false)
         .on_page_load(|window, _| window.state::<Shell>().page_begun.notify_one())
         .on_navigation(navigation::is_own)
         .on_new_window(|_, _| NewWindowResponse::Deny);
@@ -89,6 +101,12 @@ pub fn make(app: &AppHandle) -> tauri::Result<()> {
             webkit2gtk::WebViewExt::connect_web_process_terminated(&view.inner(), move |_, _| load_again(&app));
         })?;
     }
+    #[cfg(windows)]
+    window.with_webview(|view| {
+        if let Err(error) = crate::browser_keys::switch_off(&view) {
+            tracing::warn!(error.message = %error, "the web view keeps a browser's keys");
+        }
+    })?;
     reveal(&window);
     Ok(())
 }
@@ -109,10 +127,22 @@ pub fn load_again(app: &AppHandle) {
 }
 
 fn reveal(window: &WebviewWindow) {
+    // the whole app may be hidden
+    #[cfg(target_os = "macos")]
+    let _ = window.app_handle().show();
     let shown = window.show().and_then(|()| window.unminimize()).and_then(|()| window.set_focus());
     if let Err(error) = shown {
         tracing::warn!(error.message = %error, "the window could not be brought to the front");
     }
+}
+
+fn hide(window: &tauri::Window) -> tauri::Result<()> {
+    // a hidden full-screen window would leave its space black
+    #[cfg(target_os = "macos")]
+    if window.is_fullscreen()? {
+        return window.app_handle().hide();
+    }
+    window.hide()
 }
 
 /// The window was closed: it hides, and publishing goes on. The first time says so.
@@ -121,7 +151,7 @@ pub fn close(window: &tauri::Window) {
     if let Err(error) = app.save_window_state(remembered()) {
         tracing::warn!(error.message = %error, "size and place of the window were not kept");
     }
-    if let Err(error) = window.hide() {
+    if let Err(error) = hide(window) {
         tracing::warn!(error.message = %error, "the window could not be hidden");
     }
     let shell = app.state::<Shell>();

@@ -54,6 +54,7 @@ forgot = Stattdessen den Wiederherstellungsschlüssel verwenden
 needs-text = Geben Sie Ihre Passphrase ein. Bis dahin warten Beiträge; schreiben und planen können Sie trotzdem.
 asking-title = Der Schlüsselbund wird gefragt
 asking-text = Vielleicht fragt Ihr System gerade nach dem Passwort des Schlüsselbunds: Geben Sie es dort ein. Bis dahin warten Beiträge.
+keychain-hint = Wenn macOS fragt, ob Sendoff Ihren Schlüsselbund verwenden darf, geben Sie Ihr Anmeldepasswort ein und wählen Sie „Immer erlauben“. Nach einem Update kann die Frage wiederkommen.
 locked-title = Der Schlüsselbund ist gesperrt
 locked-text = Entsperren Sie den Schlüsselbund des Systems, der den Schlüssel des Tresors enthält, und versuchen Sie es erneut. Bis dahin warten Beiträge.
 ask-again = Erneut versuchen

@@ -54,6 +54,7 @@ forgot = Use the recovery key instead
 needs-text = Enter your passphrase. Posts will wait until you do, but you can still write and schedule.
 asking-title = Waiting for the keyring
 asking-text = Your system may be asking for your keyring password. Posts will wait until you enter it.
+keychain-hint = If macOS asks whether Sendoff may use your keychain, enter your login password and choose Always Allow. It can ask again after an update.
 locked-title = The keyring is locked
 locked-text = Unlock the system keyring, which holds the vault’s key, and try again. Posts will wait until you do.
 ask-again = Try again

@@ -48,6 +48,7 @@ forgot = Usar la clave de recuperación
 needs-text = Introduce tu frase de contraseña. Mientras tanto, las publicaciones esperan, pero puedes escribir y programar.
 asking-title = Esperando al llavero
 asking-text = Puede que el sistema te esté pidiendo la contraseña del llavero. Las publicaciones esperarán a que la introduzcas.
+keychain-hint = Si macOS pregunta si Sendoff puede usar tu llavero, introduce tu contraseña de inicio de sesión y elige «Permitir siempre». Puede volver a preguntarlo tras una actualización.
 locked-title = El llavero está bloqueado
 locked-text = Desbloquea el llavero del sistema, que tiene la clave de la bóveda, e inténtalo de nuevo. Mientras tanto, las publicaciones esperan.
 ask-again = Reintentar

@@ -45,6 +45,7 @@ forgot = Utiliser la clé de récupération
 needs-text = Saisissez votre phrase secrète. D’ici là, les posts attendent, mais vous pouvez rédiger et programmer.
 asking-title = En attente du trousseau
 asking-text = Votre système demande peut-être le mot de passe du trousseau. Les posts attendent sa saisie.
+keychain-hint = Si macOS demande si Sendoff peut utiliser votre trousseau, saisissez le mot de passe de votre session et choisissez « Toujours autoriser ». La question peut revenir après une mise à jour.
 locked-title = Le trousseau est verrouillé
 locked-text = Déverrouillez le trousseau du système, qui contient la clé du coffre, puis réessayez. D’ici là, les posts attendent.
 ask-again = Réessayer

@@ -45,6 +45,7 @@ forgot = Usar a chave de recuperação
 needs-text = Digite sua frase secreta. Até lá, os posts aguardam, mas você pode escrever e agendar.
 asking-title = Aguardando o chaveiro
 asking-text = O sistema pode estar pedindo a senha do chaveiro. Os posts aguardam até você digitá-la.
+keychain-hint = Se o macOS perguntar se o Sendoff pode usar seu chaveiro, digite sua senha de início de sessão e escolha “Permitir Sempre”. Ele pode perguntar de novo após uma atualização.
 locked-title = O chaveiro está bloqueado
 locked-text = Desbloqueie o chaveiro do sistema, que guarda a chave do cofre, e tente de novo. Até lá, os posts aguardam.
 ask-again = Tentar de novo

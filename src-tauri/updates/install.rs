@@ -19,6 +19,9 @@ const HOLD_MAX: Duration = Duration::from_secs(60);
 pub async fn install(app: AppHandle, update: Update, file: Option<Arc<Vec<u8>>>) {
     let shell = app.state::<Shell>().inner();
     let before = if file.is_some() { UpdateState::Ready } else { UpdateState::Installed };
+    if file.is_some() && !super::keychain::confirm(&app).await {
+        return change(&app, |progress| progress.status.state = before);
+    }
     let held = match shell.program.host().await {
         Ok(host) => host.hold_deliveries().await,
         Err(error) => Err(error),

@@ -48,6 +48,16 @@ fn a_closed_window_keeps_publishing_and_its_notification_leads_back() {
     screen.wait_until_shown(true);
     assert_eq!(window.script("return document.visibilityState", &[]), json!("visible"));
     assert_eq!((times_said(&desk), ben.posts_with(&words).len()), (1, 1));
+
+    // on Windows a click arrives as a link, here from a toast of an earlier run
+    window.show("#/", ".bar h1");
+    let link = format!("sendoff://notification/1/abc/{post}");
+    assert!(desk.command().arg(link).stdout(Stdio::null()).stderr(Stdio::null()).status().unwrap().success());
+    let route = json!(format!("#/compose/{post}"));
+    until("the link opens the post", A_WHILE, || (window.script("return location.hash", &[]) == route).then_some(()));
+    // the release workflow waits for this line
+    let log = std::fs::read_to_string(desk.profile().join("logs/sendoff.log")).unwrap();
+    assert_eq!(log.matches("the first screen is shown").count(), 1);
 }
 
 fn times_said(desk: &Desk) -> usize {

@@ -15,7 +15,11 @@ document.fonts.load('1em Inter').catch(() => {})
 
 document.documentElement.classList.toggle('in-software', globalThis.drawnInSoftware === true)
 
+// the newest features that the styles can't do without
+const isTooOld = !CSS.supports('color', 'color-mix(in srgb, red, blue)') || !CSS.supports('grid-template-columns', 'subgrid')
+
 const start = async () => {
+  if (isTooOld) return say('Sendoff needs a newer web view. Update macOS or Safari, Microsoft Edge WebView2 on Windows, or WebKitGTK on Linux. If you opened Sendoff in a browser, update the browser.')
   textsOf(globalThis.localStorage?.getItem('language') ?? 'en')
   const { default: init } = await import('./sendoff-ui.js')
   const compiled = await wasm
@@ -62,12 +66,16 @@ globalThis.routeIfIdle = () => {
 }
 
 // in English, because the texts may be what failed to load
-const showFailure = (error) => {
-  console.error(error)
+const say = (sentence) => {
   const message = document.createElement('p')
   message.setAttribute('role', 'alert')
-  message.textContent = 'Sendoff could not start its window. Publishing goes on in the background. Quit and start Sendoff again; if that does not help, install it again.'
+  message.textContent = sentence
   document.body.append(message)
+}
+
+const showFailure = (error) => {
+  console.error(error)
+  say('Sendoff could not start its window. Publishing goes on in the background. Quit and start Sendoff again; if that does not help, install it again.')
 }
 
 start().catch(showFailure)

@@ -83,7 +83,10 @@ fn on_macos(bin: &Path, app: &Path) -> Result<()> {
 /// The NSIS installer installs for the current user and adds the Start menu entry.
 fn on_windows(args: &Args) -> Result<()> {
     ensure!(args.prefix.is_none(), "--prefix is not available on Windows");
-    let folder = PathBuf::from(std::env::var_os("LOCALAPPDATA").context("LOCALAPPDATA is not set")?).join("Sendoff");
+    let local = PathBuf::from(std::env::var_os("LOCALAPPDATA").context("LOCALAPPDATA is not set")?);
+    // as `src-tauri/installer.nsh` decides
+    let earlier = Some(local.join("Sendoff")).filter(|folder| folder.join(dist::executable(DESKTOP)).exists());
+    let folder = earlier.unwrap_or_else(|| local.join("Programs").join("Sendoff"));
     if args.uninstall {
         return execute(Command::new(folder.join("uninstall.exe")).arg("/S"));
     }

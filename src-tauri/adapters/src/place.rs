@@ -59,10 +59,11 @@ mod tests {
 
     #[test]
     fn a_named_profile_keeps_everything_beside_it() {
-        let place = place(Some(Path::new("/tmp/ada"))).unwrap();
-        assert_eq!(place.profile, Path::new("/tmp/ada"));
-        assert_eq!(place.sample, Path::new("/tmp/ada-sample"));
-        assert_eq!(place.documents, Path::new("/tmp/ada/exports"));
+        let folder = std::env::temp_dir();
+        let place = place(Some(&folder.join("ada"))).unwrap();
+        assert_eq!(place.profile, folder.join("ada"));
+        assert_eq!(place.sample, folder.join("ada-sample"));
+        assert_eq!(place.documents, folder.join("ada/exports"));
     }
 
     #[test]

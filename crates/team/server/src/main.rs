@@ -32,6 +32,10 @@ fn main() -> ExitCode {
         }
     }
     tracing_subscriber::fmt().json().flatten_event(true).with_env_filter(filter).with_writer(std::io::stderr).init();
+    // each connection is an open file, and the usual limit is 1,024, or 256 on macOS
+    if let Err(error) = rlimit::increase_nofile_limit(65_536) {
+        tracing::warn!(error.message = %error, "the limit of open files was not raised");
+    }
     let runtime = match tokio::runtime::Builder::new_multi_thread().enable_all().build() {
         Ok(runtime) => runtime,
         Err(error) => return refuse(&format!("the runtime failed to start: {error}")),

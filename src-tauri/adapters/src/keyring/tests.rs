@@ -23,6 +23,24 @@ fn a_keyring_that_waits_for_its_password_is_locked() {
     drop(release);
 }
 
+#[tokio::test]
+async fn a_password_that_is_typed_late_is_not_asked_for_again() {
+    let keyring = impatient();
+    let (type_password, prompt) = mpsc::channel::<()>();
+    let first = keyring.read("vault", move |_, stage| {
+        stage.unlocking();
+        prompt.recv().unwrap();
+        Ok(Some(Zeroizing::new(vec![7])))
+    });
+    assert_eq!(first, Err(KeyringError::Locked));
+    type_password.send(()).unwrap();
+    keyring.answered_late().await;
+    let refuses = |_: &str, _: &Stage| Err(KeyringError::Denied);
+    assert!(keyring.read("another vault", refuses).is_err());
+    assert_eq!(keyring.read("vault", refuses), Ok(Some(Zeroizing::new(vec![7]))));
+    assert!(keyring.read("vault", refuses).is_err(), "it is kept for one call");
+}
+
 #[test]
 fn calls_do_not_pile_up_behind_a_dead_keyring() {
     let keyring = impatient();

@@ -25,9 +25,14 @@ pub(crate) fn memory_bytes() -> Option<u64> {
 }
 
 /// Keeps what this process writes to its user: files are made for the user alone, and a crash leaves no picture of the memory.
+/// Also raises its limit of open files.
 pub fn protect_process() {
     umask(rustix::fs::Mode::from_raw_mode(0o077));
     if let Err(error) = setrlimit(Resource::Core, Rlimit { current: Some(0), maximum: Some(0) }) {
         tracing::warn!(error.message = %error, "core dumps could not be switched off");
+    }
+    // the usual 1,024 are too few for an agency's organisations
+    if let Err(error) = rlimit::increase_nofile_limit(10_240) {
+        tracing::warn!(error.message = %error, "the limit of open files was not raised");
     }
 }

@@ -36,10 +36,9 @@ fn open(entry: &str) -> Result<Entry, KeyringError> {
 fn state(error: Error) -> KeyringError {
     match &error {
         Error::NoDefaultStore => KeyringError::NoBackend,
-        Error::NoStorageAccess(_) => KeyringError::Locked,
         // Security framework codes, SecBase.h: -128 user cancelled, -25293 authentication failed, -25308 no interaction allowed,
         // -25244 no access rights, -25294/-25307 no such or no default keychain
-        Error::PlatformFailure(cause) => {
+        Error::NoStorageAccess(cause) | Error::PlatformFailure(cause) => {
             let text = format!("{cause:?}");
             let says = |codes: &[&str]| codes.iter().any(|code| text.contains(code));
             match () {

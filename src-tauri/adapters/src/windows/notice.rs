@@ -8,11 +8,13 @@ use crate::keyring::SERVICE;
 pub(crate) fn prepare(notification: &mut Notification, insistent: bool) {
     notification.urgency(if insistent { Urgency::Critical } else { Urgency::Normal });
     // the installer gives this name to the start menu entry; a toast under a name that no entry has is not shown
-    let installed =
-        std::env::current_exe().is_ok_and(|program| !program.components().any(|part| part.as_os_str() == "target"));
-    if installed {
+    if is_installed() {
         notification.app_id(SERVICE);
     }
+}
+
+fn is_installed() -> bool {
+    std::env::current_exe().is_ok_and(|program| !program.components().any(|part| part.as_os_str() == "target"))
 }
 
 pub(crate) fn plain(text: &str) -> String {
@@ -21,7 +23,7 @@ pub(crate) fn plain(text: &str) -> String {
 
 /// Windows drops a toast whose application id it doesn't know. The installer registers only that of the standard profile.
 pub(crate) fn introduce(identifier: &str) {
-    if identifier == SERVICE {
+    if identifier == SERVICE && is_installed() {
         return;
     }
     let key = windows_registry::CURRENT_USER.create(format!("Software\\Classes\\AppUserModelId\\{identifier}"));

@@ -85,6 +85,7 @@ pub fn Locked(props: &LockedProps) -> Html {
                 <h1>{ t.locked_title() }</h1>
                 <Notice tone={NoticeTone::Warn}>{ t.locked_warning() }</Notice>
                 <p>{ reason }</p>
+                { super::keychain_hint(texts, state) }
                 if *recovering {
                     <Field id={RECOVERY_KEY} label={texts.vault.key()} hint={texts.vault.key_hint()}>
                         <TextInput id={RECOVERY_KEY} class="mono" value={(*typed).clone()} oninput={typed.setter().to_callback()} onenter={submit.clone()} />

@@ -32,6 +32,8 @@ pub use self::setup::VaultSetup;
 use self::unconfirmed::Unconfirmed;
 use crate::components::{Bar, Empty, Icon, To, use_focus_on_step};
 use crate::frame::context::{use_frame, use_program};
+use crate::i18n::Texts;
+use crate::platform;
 use crate::route::{Route, use_go};
 
 #[component]
@@ -95,7 +97,7 @@ fn VaultBody(props: &VaultBodyProps) -> Html {
     let trouble = |title: &'static str, text: &'static str, again: bool| {
         html! {
             <>
-                <header class="vault-head"><h2>{ title }</h2><p>{ text }</p></header>
+                <header class="vault-head"><h2>{ title }</h2><p>{ text }</p>{ keychain_hint(t, program.vault) }</header>
                 if again {
                     <AskKeyring />
                 }
@@ -125,7 +127,7 @@ fn VaultBody(props: &VaultBodyProps) -> Html {
         }
         VaultState::NeedsPassphrase => html! { <><Unlock /><Lost onreplace={replace(true)} /></> },
         VaultState::Asking => html! {
-            <header class="vault-head"><h2>{ words.asking_title() }</h2><p>{ words.asking_text() }</p></header>
+            <header class="vault-head"><h2>{ words.asking_title() }</h2><p>{ words.asking_text() }</p>{ keychain_hint(t, program.vault) }</header>
         },
         VaultState::KeyringLocked => trouble(words.locked_title(), words.locked_text(), true),
         VaultState::KeyringEntryMissing => trouble(words.entry_title(), words.entry_text(), false),
@@ -134,4 +136,10 @@ fn VaultBody(props: &VaultBodyProps) -> Html {
         VaultState::WrongKey => trouble(words.wrong_title(), words.wrong_text(), false),
     };
     html! { <div class="vault-body" ref={area}>{ body }</div> }
+}
+
+/// What to do with the prompt that macOS shows.
+fn keychain_hint(texts: &Texts, state: VaultState) -> Html {
+    let prompts = matches!(state, VaultState::Asking | VaultState::KeyringLocked | VaultState::KeyringDenied);
+    html! { if prompts && platform::is_mac() { <p>{ texts.vault.keychain_hint() }</p> } }
 }
