@@ -9,6 +9,8 @@ use reqwest::dns::Resolve;
 use reqwest::{Client, redirect, retry};
 use rustls::ClientConfig;
 
+use crate::pinned::PinnedServer;
+use crate::proxy::Proxy;
 use crate::target::Target;
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
@@ -27,6 +29,8 @@ pub(crate) struct ClientKey {
     pub exceptions: bool,
     /// Whether its connections are kept for later requests.
     pub pooled: bool,
+    pub proxy: Option<Proxy>,
+    pub pinned: Option<PinnedServer>,
 }
 
 /// The clients in use, the least recently used given up first.
@@ -61,12 +65,16 @@ impl Clients {
 }
 
 #[expect(clippy::disallowed_methods, reason = "this is the one place that builds HTTP clients")]
-pub(crate) fn build(guard: impl Resolve + 'static, tls: ClientConfig, pooled: bool) -> Result<Client, reqwest::Error> {
-    Client::builder()
+pub(crate) fn build(
+    guard: impl Resolve + 'static,
+    tls: ClientConfig,
+    key: &ClientKey,
+) -> Result<Client, reqwest::Error> {
+    let builder = Client::builder()
         .user_agent(concat!("Sendoff/", env!("CARGO_PKG_VERSION")))
         .tls_backend_preconfigured(tls)
         .dns_resolver(Arc::new(guard))
-        // a proxy from the environment would resolve the names itself, behind the guard's back
+        // a proxy resolves names itself, so one is used only when it was chosen
         .no_proxy()
         .redirect(redirect::Policy::none())
         .referer(false)
@@ -74,8 +82,11 @@ pub(crate) fn build(guard: impl Resolve + 'static, tls: ClientConfig, pooled: bo
         .retry(retry::never())
         .connect_timeout(CONNECT_TIMEOUT)
         .pool_idle_timeout(IDLE_TIMEOUT)
-        .pool_max_idle_per_host(if pooled { IDLE_CONNECTIONS } else { 0 })
+        .pool_max_idle_per_host(if key.pooled { IDLE_CONNECTIONS } else { 0 })
         .http1_max_headers(MAX_HEADERS)
-        .http2_max_header_list_size(MAX_HEADER_LIST_BYTES)
-        .build()
+        .http2_max_header_list_size(MAX_HEADER_LIST_BYTES);
+    match &key.proxy {
+        Some(proxy) => builder.proxy(proxy.authorize(reqwest::Proxy::all(format!("http://{proxy}"))?)).build(),
+        None => builder.build(),
+    }
 }

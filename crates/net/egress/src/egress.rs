@@ -2,22 +2,24 @@
 
 use std::collections::HashMap;
 use std::fmt;
-use std::net::SocketAddr;
+use std::net::{IpAddr, SocketAddr};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
+use reqwest::Method;
 use reqwest::header::HeaderMap;
-use reqwest::{Client, Method};
 use tokio::sync::watch;
 use url::Url;
 
 use crate::clients::{self, ClientKey, Clients};
+use crate::connection::{Connection, Proxied};
 use crate::error::EgressError;
 use crate::events::{self, EventBounds, EventStream, Opened};
 use crate::failure;
 use crate::mail::Mail;
 use crate::pinned::{PinnedServer, Route};
 use crate::policy::Policy;
+use crate::proxy::{Lookups, Proxy, ProxySource, Routing, Unguarded};
 use crate::redirect;
 use crate::request::{Body, Request};
 use crate::resolve::{Guard, Resolver, SystemResolver};
@@ -35,11 +37,13 @@ const MAX_HEADER_BYTES: usize = 64 * 1024;
 pub struct Egress {
     shared: Arc<Shared>,
     transport: Option<Arc<dyn Transport>>,
+    proxy: Arc<Mutex<Arc<dyn ProxySource>>>,
 }
 
 struct Shared {
     resolver: Arc<dyn Resolver>,
     tls: Tls,
+    lookups: Lookups,
     state: Mutex<State>,
     /// Counts how often connections were given up. What lasts ends with that.
     given_up: watch::Sender<u64>,
@@ -81,7 +85,43 @@ impl Egress {
 
     pub(crate) fn assemble(policy: Policy, resolver: Arc<dyn Resolver>, tls: Tls) -> Egress {
         let state = Mutex::new(State { policy: Arc::new(policy), clients: Clients::default(), pinned: HashMap::new() });
-        Egress { shared: Arc::new(Shared { resolver, tls, state, given_up: watch::Sender::new(0) }), transport: None }
+        let shared = Shared { resolver, tls, lookups: Lookups::default(), state, given_up: watch::Sender::new(0) };
+        let proxy: Arc<dyn ProxySource> = Arc::new(Routing::from_variable().unwrap_or_default());
+        Egress { shared: Arc::new(shared), transport: None, proxy: Arc::new(Mutex::new(proxy)) }
+    }
+
+    /// Asks `source` about the proxy before every request, instead of following [`crate::PROXY_VARIABLE`]. Streams of events end.
+    pub fn set_proxy(&self, source: Arc<dyn ProxySource>) {
+        *self.proxy.lock().unwrap_or_else(PoisonError::into_inner) = source;
+        self.forget_connections();
+    }
+
+    /// Makes this client use whichever proxy `other` uses, now and later.
+    #[must_use]
+    pub fn with_proxy_of(self, other: &Egress) -> Egress {
+        Egress { proxy: Arc::clone(&other.proxy), ..self }
+    }
+
+    /// How requests leave this computer right now.
+    #[boxed::boxed]
+    pub async fn routing(&self) -> Routing {
+        let source = Arc::clone(&*self.proxy.lock().unwrap_or_else(PoisonError::into_inner));
+        source.routing().await
+    }
+
+    /// Sends a `HEAD` request on a new connection, and returns the proxy that it went through.
+    ///
+    /// # Errors
+    /// As [`Egress::send`], but a proxy that opens no tunnel is asked again for its exact reason.
+    #[boxed::boxed]
+    pub async fn check_connection(&self, url: &Url) -> Result<Option<Proxy>, EgressError> {
+        let target = Target::check(url, &self.policy())?;
+        let proxy = self.routing().await.choose(&target.host, target.port)?;
+        let sent = self.send(Request::head(url).fresh_connection()).await;
+        if let (Err(EgressError::Proxy { .. }), Some(proxy), Scheme::Https) = (&sent, &proxy, target.scheme) {
+            proxy.tunnel(&*self.shared.resolver, &target.host, target.port).await?;
+        }
+        sent.map(|_| proxy)
     }
 
     /// Replaces the policy. Requests already under way finish under the old one; connections made under it are not
@@ -167,11 +207,12 @@ impl Egress {
         let given_up = self.shared.given_up.subscribe();
         let Request { method, url, headers, body, timeout, max_response_bytes, exceptions, .. } = request;
         let hop = Hop { method, url: url?, headers, body, deadline: Instant::now() + timeout };
-        let (client, target) = self.client_for(&hop.url, exceptions, !request.fresh_connection).await?;
+        let connection = self.connection(&hop.url, exceptions, !request.fresh_connection).await?;
+        let target = connection.target.clone();
         let late = || EgressError::Timeout { host: target.host.clone(), sent: true };
-        let (opening, left) = hop.build(&client, &target)?;
+        let (opening, left) = hop.build(&connection)?;
         let sent = tokio::time::timeout(left, opening.send()).await.map_err(|_| late())?;
-        let response = sent.map_err(|error| failure::before_response(&error, &target))?;
+        let response = connection.answer(sent)?;
         let status = response.status().as_u16();
         tracing::debug!(method = %hop.method, host = %target.host, status, "answered");
         headers_in_bounds(&response, &target)?;
@@ -194,11 +235,12 @@ impl Egress {
     pub async fn stream(&self, request: Request) -> Result<ByteStream, EgressError> {
         let Request { method, url, headers, body, timeout, exceptions, .. } = request;
         let hop = Hop { method, url: url?, headers, body, deadline: Instant::now() + timeout };
-        let (client, target) = self.client_for(&hop.url, exceptions, !request.fresh_connection).await?;
-        let (opening, left) = hop.build(&client, &target)?;
+        let connection = self.connection(&hop.url, exceptions, !request.fresh_connection).await?;
+        let target = connection.target.clone();
+        let (opening, left) = hop.build(&connection)?;
         let sent = tokio::time::timeout(left, opening.send()).await;
         let sent = sent.map_err(|_| EgressError::Timeout { host: target.host.clone(), sent: true })?;
-        let response = sent.map_err(|error| failure::before_response(&error, &target))?;
+        let response = connection.answer(sent)?;
         headers_in_bounds(&response, &target)?;
         Ok(ByteStream { response, target, idle_max: timeout })
     }
@@ -212,7 +254,8 @@ impl Egress {
         if self.transport.is_some() {
             return Err(EgressError::BadRequest { reason: "this client opens no connections" });
         }
-        mail.send(&self.policy(), &*self.shared.resolver).await
+        let proxy = self.routing().await.choose(mail.host, mail.port)?;
+        mail.send(&self.policy(), &*self.shared.resolver, proxy.as_ref()).await
     }
 
     async fn hop(
@@ -223,10 +266,11 @@ impl Egress {
         limit: usize,
         follow: bool,
     ) -> Result<(Answer, Target), EgressError> {
-        let (client, target) = self.client_for(&hop.url, exceptions, pooled).await?;
-        let (request, left) = hop.build(&client, &target)?;
+        let connection = self.connection(&hop.url, exceptions, pooled).await?;
+        let target = connection.target.clone();
+        let (request, left) = hop.build(&connection)?;
         let sent = request.timeout(left).send().await;
-        let response = sent.map_err(|error| failure::before_response(&error, &target))?;
+        let response = connection.answer(sent)?;
         let status = response.status().as_u16();
         tracing::debug!(method = %hop.method, host = %target.host, status, "answered");
         headers_in_bounds(&response, &target)?;
@@ -234,7 +278,7 @@ impl Egress {
             let next = redirect::next(&hop.method, &hop.url, status, response.headers());
             let next = next.map_err(|error| EgressError::Redirected { source: Box::new(error) })?;
             if let Some(next) = next {
-                return Ok((Answer::Redirect { next, server: response.remote_addr() }, target));
+                return Ok((Answer::Redirect { next, server: connection.server(&response) }, target));
             }
         }
         let headers = response.headers().clone();
@@ -243,49 +287,58 @@ impl Egress {
         Ok((Answer::Whole(response), target))
     }
 
-    async fn client_for(&self, url: &Url, exceptions: bool, pooled: bool) -> Result<(Client, Target), EgressError> {
+    async fn connection(&self, url: &Url, exceptions: bool, pooled: bool) -> Result<Connection, EgressError> {
         if self.transport.is_some() {
             return Err(EgressError::BadRequest { reason: "this client opens no connections" });
         }
-        let strict = Arc::new(Policy::default());
-        let target = {
-            let state = self.state();
-            Target::check(url, if exceptions { &state.policy } else { &strict })?
+        let (target, pinned) = self.target(url, exceptions)?;
+        let (host, port) = pinned.as_ref().map_or((&target.host, target.port), |server| (&server.host, server.port));
+        let proxy = self.routing().await.choose(host, port)?;
+        let answers = if proxy.is_some() { self.look_up(host).await } else { Vec::new() };
+        let tls = match &pinned {
+            Some(server) => server.tls().map_err(|error| error.to_string()),
+            None => self.shared.tls.config(target.scheme).await,
         };
-        let key = ClientKey { target: target.clone(), exceptions, pooled };
-        if let Some(client) = self.pinned_client(&key)? {
-            return Ok((client, target));
-        }
-        let tls = self.shared.tls.config(target.scheme).await;
-        let tls = tls.map_err(|detail| EgressError::Tls { host: target.host.clone(), detail })?;
+        let mut tls = tls.map_err(|detail| EgressError::Tls { host: target.host.clone(), detail })?;
 
         let mut state = self.state();
-        let policy = if exceptions { Arc::clone(&state.policy) } else { strict };
+        let policy = if exceptions { Arc::clone(&state.policy) } else { Arc::default() };
         // once more: the policy may have changed while the certificates were read
         Target::check(url, &policy)?;
+        let proxied =
+            proxy.as_ref().map(|_| Proxied::check(&policy, &target, pinned.as_ref(), &answers)).transpose()?;
+        let key = ClientKey { target: target.clone(), exceptions, pooled, proxy, pinned };
         if let Some(client) = state.clients.get(&key) {
-            return Ok((client, target));
+            return Ok(Connection { client, target, proxied });
         }
-        let guard = Guard { resolver: Arc::clone(&self.shared.resolver), policy, target: target.clone() };
-        let client = clients::build(guard, tls, pooled).map_err(|error| failure::before_response(&error, &target))?;
+        let resolver = Arc::clone(&self.shared.resolver);
+        let client = match (&key.proxy, key.pinned.clone()) {
+            (Some(_), pinned) => {
+                if pinned.is_some() {
+                    // only HTTP/1.1 lets the `Host` header differ from the tunnel's destination
+                    tls.alpn_protocols = vec![b"http/1.1".to_vec()];
+                }
+                clients::build(Unguarded(resolver), tls, &key)
+            }
+            (None, Some(server)) => clients::build(Route { resolver, server }, tls, &key),
+            (None, None) => clients::build(Guard { resolver, policy, target: target.clone() }, tls, &key),
+        };
+        let client = client.map_err(|error| failure::before_response(&error, &target))?;
         state.clients.insert(key, client.clone());
-        Ok((client, target))
+        Ok(Connection { client, target, proxied })
     }
 
-    fn pinned_client(&self, key: &ClientKey) -> Result<Option<Client>, EgressError> {
-        let (mut state, target) = (self.state(), &key.target);
-        let applies = key.exceptions && target.scheme == Scheme::Https && target.port == 443;
-        let Some(server) = state.pinned.get(&target.host).filter(|_| applies).cloned() else { return Ok(None) };
-        if let Some(client) = state.clients.get(key) {
-            return Ok(Some(client));
-        }
-        let tls =
-            server.tls().map_err(|error| EgressError::Tls { host: target.host.clone(), detail: error.to_string() })?;
-        let route = Route { resolver: Arc::clone(&self.shared.resolver), server };
-        let client =
-            clients::build(route, tls, key.pooled).map_err(|error| failure::before_response(&error, target))?;
-        state.clients.insert(key.clone(), client.clone());
-        Ok(Some(client))
+    /// Checks a URL, and finds the pinned server that it stands for.
+    fn target(&self, url: &Url, exceptions: bool) -> Result<(Target, Option<PinnedServer>), EgressError> {
+        let (state, strict) = (self.state(), Policy::default());
+        let target = Target::check(url, if exceptions { &state.policy } else { &strict })?;
+        let applies = exceptions && target.scheme == Scheme::Https && target.port == 443;
+        let pinned = state.pinned.get(&target.host).filter(|_| applies).cloned();
+        Ok((target, pinned))
+    }
+
+    async fn look_up(&self, host: &str) -> Vec<IpAddr> {
+        self.shared.lookups.look_up(&*self.shared.resolver, host).await
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
@@ -316,12 +369,12 @@ enum Answer {
 
 impl Hop {
     /// And the time that is left for it.
-    fn build(&self, client: &Client, target: &Target) -> Result<(reqwest::RequestBuilder, Duration), EgressError> {
+    fn build(&self, connection: &Connection) -> Result<(reqwest::RequestBuilder, Duration), EgressError> {
         let left = self.deadline.saturating_duration_since(Instant::now());
         if left.is_zero() {
-            return Err(EgressError::Timeout { host: target.host.clone(), sent: false });
+            return Err(EgressError::Timeout { host: connection.target.host.clone(), sent: false });
         }
-        let builder = client.request(self.method.clone(), self.url.clone()).headers(self.headers.clone());
+        let builder = connection.request(self.method.clone(), &self.url)?.headers(self.headers.clone());
         let builder = match &self.body {
             Body::Empty => builder,
             Body::Bytes(bytes) => builder.header(reqwest::header::CONTENT_LENGTH, bytes.len()).body(bytes.body()?),

@@ -1,5 +1,10 @@
 //! What can go wrong, and whether the request may have arrived.
 
+use crate::proxy::ProxyProblem;
+
+pub(crate) const UNTRUSTED: &str = "this computer doesn't trust the certificate. If your network inspects HTTPS, install \
+    its root certificate on this computer and restart Sendoff";
+
 /// A request that gave no usable answer. Names the host at most: the rest of a URL can hold secrets.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
@@ -20,6 +25,9 @@ pub enum EgressError {
     Connect { host: String, detail: String },
     #[error("no secure connection to {host}: {detail}")]
     Tls { host: String, detail: String },
+    /// The request wasn't passed on.
+    #[error("no connection to {host}: {problem}")]
+    Proxy { host: String, problem: ProxyProblem },
     /// The server said that it did not look at the request (HTTP/2 `REFUSED_STREAM`, RFC 9113, section 8.7).
     #[error("{host} refused the request unread")]
     Unread { host: String },
@@ -54,6 +62,7 @@ impl EgressError {
             | EgressError::Dns { .. }
             | EgressError::Connect { .. }
             | EgressError::Tls { .. }
+            | EgressError::Proxy { .. }
             | EgressError::Unread { .. } => true,
             EgressError::Timeout { sent, .. } | EgressError::Io { sent, .. } => !sent,
             EgressError::TooLarge { .. }
@@ -61,6 +70,12 @@ impl EgressError {
             | EgressError::Redirected { .. }
             | EgressError::BadJson { .. } => false,
         }
+    }
+
+    /// Whether the server's certificate comes from an issuer that this computer doesn't trust.
+    #[must_use]
+    pub fn is_untrusted_certificate(&self) -> bool {
+        matches!(self, EgressError::Tls { detail, .. } if detail.starts_with(UNTRUSTED))
     }
 
     /// Whether the guard, and not the world, said no.

@@ -3,9 +3,12 @@
 use std::error::Error;
 use std::io;
 
-use crate::error::EgressError;
+use rustls::CertificateError;
+
+use crate::error::{EgressError, UNTRUSTED};
+use crate::proxy::ProxyProblem;
 use crate::resolve::ResolveError;
-use crate::target::Target;
+use crate::target::{Scheme, Target};
 
 const MAX_DETAIL_CHARS: usize = 200;
 
@@ -28,7 +31,10 @@ pub(crate) fn before_response(error: &reqwest::Error, target: &Target) -> Egress
         }
         let detail = detail(error);
         return match find::<rustls::Error>(error) {
-            Some(_) => EgressError::Tls { host, detail },
+            Some(cause) => match likely_cause(cause) {
+                Some(advice) => EgressError::Tls { host, detail: format!("{advice} ({detail})") },
+                None => EgressError::Tls { host, detail },
+            },
             None => EgressError::Connect { host, detail },
         };
     }
@@ -39,6 +45,43 @@ pub(crate) fn before_response(error: &reqwest::Error, target: &Target) -> Egress
         return EgressError::Timeout { host, sent: true };
     }
     EgressError::Io { host, sent: true, detail: detail(error) }
+}
+
+/// As [`before_response`], for a request through a proxy. The tunnel is part of connecting, so its errors come before the request.
+pub(crate) fn through_proxy(error: &reqwest::Error, target: &Target) -> EgressError {
+    if !error.is_connect() || find::<rustls::Error>(error).is_some() {
+        return before_response(error, target);
+    }
+    // hyper-util exports neither its tunnel's error type nor the proxy's status, only these texts
+    let says = |text: &str| {
+        std::iter::successors(error.source(), |cause| (*cause).source()).any(|cause| cause.to_string().contains(text))
+    };
+    let problem = if says("proxy authorization required") {
+        ProxyProblem::LoginRefused
+    } else if says("failed to create underlying connection") || target.scheme == Scheme::Http {
+        ProxyProblem::Unreachable
+    } else if error.is_timeout() {
+        ProxyProblem::NoAnswer
+    } else {
+        ProxyProblem::NoTunnel
+    };
+    EgressError::Proxy { host: target.host.clone(), problem }
+}
+
+fn likely_cause(error: &rustls::Error) -> Option<&'static str> {
+    use CertificateError as E;
+    let rustls::Error::InvalidCertificate(error) = error else { return None };
+    match error {
+        // macOS reports an untrusted root as `Other`
+        E::UnknownIssuer | E::BadSignature | E::Other(_) => Some(UNTRUSTED),
+        E::Expired | E::ExpiredContext { .. } | E::NotValidYet | E::NotValidYetContext { .. } => {
+            Some("the certificate isn't valid today. Check this computer's date")
+        }
+        E::NotValidForName | E::NotValidForNameContext { .. } => {
+            Some("the certificate is for another name. A Wi-Fi sign-in page or a web filter may be in the way")
+        }
+        _ => None,
+    }
 }
 
 /// Classifies an error while the body of a response was read.

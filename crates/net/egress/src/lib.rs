@@ -5,12 +5,15 @@
 //! addresses (loopback, private networks, link-local, cloud metadata, every embedding of them in IPv6) are refused
 //! unless the [`Policy`] names the network and the port.
 //!
+//! Behind a [`Proxy`], the proxy resolves names, so the guard can only judge what this computer resolves them to.
+//!
 //! What this guard cannot see: a machine in the local network that has a *public* IPv6 address, and a NAT64 translator
 //! behind a prefix that an operator chose for itself (RFC 6052, section 2.2). On Windows and macOS the system may ask
 //! the revocation servers that a certificate names; that is the system's traffic, with nothing of ours in it.
 
 mod address;
 mod clients;
+mod connection;
 mod egress;
 mod error;
 mod events;
@@ -20,6 +23,7 @@ mod multipart;
 pub mod oauth;
 mod pinned;
 mod policy;
+mod proxy;
 mod redirect;
 mod request;
 mod resolve;
@@ -42,6 +46,7 @@ pub use mail::Mail;
 pub use multipart::Multipart;
 pub use pinned::PinnedServer;
 pub use policy::{Exception, ExceptionError, Policy};
+pub use proxy::{PROXY_VARIABLE, Proxy, ProxyProblem, ProxySource, Routing};
 pub use request::{Body, DEFAULT_MAX_RESPONSE_BYTES, DEFAULT_TIMEOUT, MAX_REDIRECTS, MAX_TIMEOUT, Request};
 pub use resolve::{Resolver, SystemResolver};
 pub use response::Response;

@@ -1,7 +1,8 @@
 //! Sends an email through the user's SMTP server, under the same address rules as HTTP.
 
 use std::fmt;
-use std::net::IpAddr;
+use std::io;
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::time::Duration;
 
 use lettre::message::Mailbox;
@@ -9,9 +10,11 @@ use lettre::message::header::ContentType;
 use lettre::transport::smtp::authentication::Credentials;
 use lettre::transport::smtp::client::{Tls, TlsParameters};
 use lettre::{Address, AsyncSmtpTransport, AsyncTransport, Message, Tokio1Executor};
+use tokio::net::{TcpListener, TcpStream};
 
 use crate::error::EgressError;
 use crate::policy::Policy;
+use crate::proxy::{Lookups, Proxy, admit_unknown_name};
 use crate::resolve::Resolver;
 use crate::target::{Scheme, Target};
 
@@ -61,57 +64,112 @@ impl Mail<'_> {
     }
 
     /// The server's addresses, if all of them are allowed.
-    async fn addresses(&self, policy: &Policy, resolver: &dyn Resolver) -> Result<Vec<IpAddr>, EgressError> {
+    async fn addresses(
+        &self,
+        policy: &Policy,
+        resolver: &dyn Resolver,
+        is_proxied: bool,
+    ) -> Result<Vec<IpAddr>, EgressError> {
         let target = Target { scheme: Scheme::Https, host: self.host.to_owned(), port: self.port };
         let is_mail_port = TLS_PORTS.contains(&self.port) || STARTTLS_PORTS.contains(&self.port);
         let addresses = match self.host.parse::<IpAddr>() {
             Ok(address) => vec![address],
             Err(_) => {
                 policy.admit_unresolved(Scheme::Https, 443).map_err(|refusal| target.refused(refusal))?;
-                resolver.lookup(self.host).await.unwrap_or_default()
+                match is_proxied {
+                    true => Lookups::default().look_up(resolver, self.host).await,
+                    false => resolver.lookup(self.host).await.unwrap_or_default(),
+                }
             }
         };
+        if is_proxied && addresses.is_empty() {
+            admit_unknown_name(self.host, is_mail_port).map_err(|refusal| target.refused(refusal))?;
+        }
         for address in &addresses {
             policy.admit_mail(*address, self.port, is_mail_port).map_err(|refusal| target.refused(refusal))?;
         }
         Ok(addresses)
     }
 
-    async fn deliver(&self, policy: &Policy, resolver: &dyn Resolver) -> Result<u16, EgressError> {
+    /// Talks to the server at `socket`. Only a server that is an exception may go without TLS.
+    async fn talk(&self, message: Message, socket: SocketAddr, is_exception: bool) -> Result<u16, EgressError> {
         let host = || self.host.to_owned();
-        let message = self.message().ok_or(EgressError::BadRequest { reason: "an email address is not valid" })?;
-        let mut failure = EgressError::Dns { host: host() };
-        for address in self.addresses(policy, resolver).await? {
-            let parameters = TlsParameters::new(host());
-            let parameters =
-                parameters.map_err(|error| EgressError::Tls { host: host(), detail: error.to_string() })?;
-            let tls = if TLS_PORTS.contains(&self.port) {
-                Tls::Wrapper(parameters)
-            } else if policy.excepts(address, self.port) {
-                Tls::Opportunistic(parameters)
-            } else {
-                Tls::Required(parameters)
-            };
-            // by address, so that the name isn't resolved again after the check
-            let mut builder = AsyncSmtpTransport::<Tokio1Executor>::builder_dangerous(address.to_string())
-                .port(self.port)
-                .tls(tls)
-                .timeout(Some(CONNECT_TIMEOUT));
-            if let Some((user, password)) = self.login {
-                builder = builder.credentials(Credentials::new(user.to_owned(), password.to_owned()));
-            }
-            let transport = builder.build::<Tokio1Executor>();
-            let Err(error) = transport.send(message.clone()).await else { return Ok(250) };
-            if let Some(status) = error.status() {
-                return Ok(u16::from(status));
-            }
-            failure = EgressError::Io { host: host(), sent: true, detail: error.to_string() };
+        let parameters = TlsParameters::new(host());
+        let parameters = parameters.map_err(|error| EgressError::Tls { host: host(), detail: error.to_string() })?;
+        let tls = if TLS_PORTS.contains(&self.port) {
+            Tls::Wrapper(parameters)
+        } else if is_exception {
+            Tls::Opportunistic(parameters)
+        } else {
+            Tls::Required(parameters)
+        };
+        // by address, so that the name isn't resolved again after the check
+        let mut builder = AsyncSmtpTransport::<Tokio1Executor>::builder_dangerous(socket.ip().to_string())
+            .port(socket.port())
+            .tls(tls)
+            .timeout(Some(CONNECT_TIMEOUT));
+        if let Some((user, password)) = self.login {
+            builder = builder.credentials(Credentials::new(user.to_owned(), password.to_owned()));
         }
-        Err(failure)
+        let Err(error) = builder.build::<Tokio1Executor>().send(message).await else { return Ok(250) };
+        let failed = || EgressError::Io { host: host(), sent: true, detail: error.to_string() };
+        error.status().map(u16::from).ok_or_else(failed)
     }
 
-    pub(crate) async fn send(&self, policy: &Policy, resolver: &dyn Resolver) -> Result<u16, EgressError> {
-        let sent = tokio::time::timeout(TIMEOUT, self.deliver(policy, resolver)).await;
+    /// lettre's transport can't take an open tunnel, so it connects to a loopback port that relays one connection.
+    async fn talk_through(
+        &self,
+        message: Message,
+        mut tunnel: TcpStream,
+        is_exception: bool,
+    ) -> Result<u16, EgressError> {
+        let failed = |error: io::Error| EgressError::Connect { host: self.host.to_owned(), detail: error.to_string() };
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.map_err(failed)?;
+        let socket = listener.local_addr().map_err(failed)?;
+        let relay = async move {
+            if let Ok((mut near, _)) = listener.accept().await {
+                // the conversation reports a broken connection itself
+                let _ = tokio::io::copy_bidirectional(&mut near, &mut tunnel).await;
+            }
+        };
+        let mut talk = std::pin::pin!(self.talk(message, socket, is_exception));
+        tokio::select! {
+            status = &mut talk => status,
+            () = relay => talk.await,
+        }
+    }
+
+    async fn deliver(
+        &self,
+        policy: &Policy,
+        resolver: &dyn Resolver,
+        proxy: Option<&Proxy>,
+    ) -> Result<u16, EgressError> {
+        let message = self.message().ok_or(EgressError::BadRequest { reason: "an email address is not valid" })?;
+        let addresses = self.addresses(policy, resolver, proxy.is_some()).await?;
+        let is_exception = |address: &IpAddr| policy.excepts(*address, self.port);
+        if let Some(proxy) = proxy {
+            let tunnel = proxy.tunnel(resolver, self.host, self.port).await?;
+            let is_exception = !addresses.is_empty() && addresses.iter().all(is_exception);
+            return self.talk_through(message, tunnel, is_exception).await;
+        }
+        let mut outcome = Err(EgressError::Dns { host: self.host.to_owned() });
+        for address in addresses {
+            outcome = self.talk(message.clone(), SocketAddr::new(address, self.port), is_exception(&address)).await;
+            if outcome.is_ok() {
+                break;
+            }
+        }
+        outcome
+    }
+
+    pub(crate) async fn send(
+        &self,
+        policy: &Policy,
+        resolver: &dyn Resolver,
+        proxy: Option<&Proxy>,
+    ) -> Result<u16, EgressError> {
+        let sent = tokio::time::timeout(TIMEOUT, self.deliver(policy, resolver, proxy)).await;
         sent.map_err(|_| EgressError::Timeout { host: self.host.to_owned(), sent: true })?
     }
 }

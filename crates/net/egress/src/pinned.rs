@@ -15,7 +15,7 @@ use crate::resolve::{ResolveError, Resolver};
 use crate::tls;
 
 /// It may be in a private network without an exception, because only the key's holder gets past the handshake.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct PinnedServer {
     /// A name or an IP address.
     pub host: String,
@@ -37,6 +37,13 @@ impl PinnedServer {
     }
 }
 
+pub(crate) fn is_link_local(address: IpAddr) -> bool {
+    match address.to_canonical() {
+        IpAddr::V4(address) => address.is_link_local(),
+        IpAddr::V6(address) => address.is_unicast_link_local(),
+    }
+}
+
 /// Resolves the server's alias to its real address.
 pub(crate) struct Route {
     pub resolver: Arc<dyn Resolver>,
@@ -51,10 +58,7 @@ impl Resolve for Route {
                 Ok(address) => vec![address],
                 Err(_) => resolver.lookup(&host).await.map_err(ResolveError::Lookup)?,
             };
-            found.retain(|address| match address.to_canonical() {
-                IpAddr::V4(address) => !address.is_link_local(),
-                IpAddr::V6(address) => !address.is_unicast_link_local(),
-            });
+            found.retain(|address| !is_link_local(*address));
             if found.is_empty() {
                 return Err(ResolveError::Refused(Refusal::Address).into());
             }
@@ -82,7 +86,7 @@ impl ServerCertVerifier for Verifier {
         if Sha256::digest(key).starts_with(&self.fingerprint) {
             Ok(ServerCertVerified::assertion())
         } else {
-            Err(CertificateError::UnknownIssuer.into())
+            Err(CertificateError::ApplicationVerificationFailure.into())
         }
     }
 
