@@ -111,6 +111,7 @@ fn set_up(
     ports.keyring = Arc::new(keyring.clone());
     let (folder, clock) = (place.profile.join("window"), Arc::clone(&ports.clock));
     let named = arguments.profile.is_some().then(|| place.profile.clone());
+    app.manage(Arc::clone(&ports.networks));
     let program = Program::new(place, ports);
     app.manage(Shell::new(Arc::clone(&program), notifier, clock, folder));
     updates::set_up(&handle)?;

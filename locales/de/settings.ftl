@@ -82,6 +82,6 @@ go-to-notifications = Einstellungen: Benachrichtigungen (Alarme, Heartbeat)
 go-to-ai = Einstellungen: KI (Assistent, Modelle)
 go-to-data = Einstellungen: Ihre Daten (Ordner, Aufbewahrung)
 go-to-security = Einstellungen: Sicherheit (Tresor, Verschlüsselung)
-go-to-advanced = Einstellungen: Erweitert (S3-Bucket, Server)
+go-to-advanced = Einstellungen: Erweitert (Proxy, S3-Bucket, Server)
 go-to-about = Einstellungen: Über Sendoff (Version, Updates)
 export-summary = Alle Inhalte in einem Ordner, ohne Anmeldedaten.

@@ -88,6 +88,6 @@ go-to-notifications = Settings: Notifications (alarms, heartbeat)
 go-to-ai = Settings: AI (assistant, models)
 go-to-data = Settings: Your data (folder, retention)
 go-to-security = Settings: Security (vault, encryption)
-go-to-advanced = Settings: Advanced (S3 bucket, servers)
+go-to-advanced = Settings: Advanced (proxy, S3 bucket, servers)
 go-to-about = Settings: About (version, updates)
 export-summary = All your content in one folder, without logins.

@@ -82,6 +82,6 @@ go-to-notifications = Ajustes: Notificaciones (alarmas)
 go-to-ai = Ajustes: IA (asistente, modelos)
 go-to-data = Ajustes: Tus datos (carpeta, retención)
 go-to-security = Ajustes: Seguridad (bóveda, cifrado)
-go-to-advanced = Ajustes: Avanzado (bucket S3, servidores)
+go-to-advanced = Ajustes: Avanzado (proxy, bucket S3, servidores)
 go-to-about = Ajustes: Acerca de (versión, actualizaciones)
 export-summary = Todo tu contenido en una carpeta, sin credenciales.

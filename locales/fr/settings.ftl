@@ -82,6 +82,6 @@ go-to-notifications = Paramètres : Notifications (alertes)
 go-to-ai = Paramètres : IA (assistant, modèles)
 go-to-data = Paramètres : Vos données (dossier, conservation)
 go-to-security = Paramètres : Sécurité (coffre, chiffrement)
-go-to-advanced = Paramètres : Avancé (bucket S3, serveurs)
+go-to-advanced = Paramètres : Avancé (proxy, bucket S3, serveurs)
 go-to-about = Paramètres : À propos (version, mises à jour)
 export-summary = Tout votre contenu dans un dossier, sans les identifiants.

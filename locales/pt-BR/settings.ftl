@@ -82,6 +82,6 @@ go-to-notifications = Configurações: Notificações (alarmes)
 go-to-ai = Configurações: IA (assistente, modelos)
 go-to-data = Configurações: Seus dados (pasta, retenção)
 go-to-security = Configurações: Segurança (cofre, criptografia)
-go-to-advanced = Configurações: Avançado (bucket S3, servidores)
+go-to-advanced = Configurações: Avançado (proxy, bucket S3, servidores)
 go-to-about = Configurações: Sobre (versão, atualizações)
 export-summary = Todo o seu conteúdo em uma pasta, sem os logins.

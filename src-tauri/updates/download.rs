@@ -13,27 +13,33 @@ use super::{Updates, change, fail};
 const BYTES_MAX: u64 = 1 << 30;
 
 pub async fn check(app: AppHandle) {
-    let updater = app.state::<Updates>().source.updater(&app);
-    let checked = match updater {
-        Ok(updater) => updater.check().await,
-        Err(error) => Err(error),
-    };
-    match checked {
+    match look(&app).await {
         // the plugin offers only a higher version
         Ok(found) => change(&app, |progress| {
             progress.status.state = if found.is_some() { UpdateState::Available } else { UpdateState::UpToDate };
             progress.status.version = found.as_ref().map(|update| update.version.clone()).unwrap_or_default();
             progress.found = found;
         }),
-        Err(error) => {
+        Err((fault, detail)) => {
             let known = !super::status(&app).version.is_empty();
             let state = if known { UpdateState::Available } else { UpdateState::NotChecked };
-            fail(&app, state, fault_of(&error), error.to_string());
+            fail(&app, state, fault, detail);
         }
     }
 }
 
+async fn look(app: &AppHandle) -> Result<Option<Update>, (UpdateFault, String)> {
+    let source = &app.state::<Updates>().inner().source;
+    source.read_proxy(app).await.map_err(|detail| (UpdateFault::Unreachable, detail))?;
+    let failed = |error: Error| (fault_of(&error), error.to_string());
+    let updater = source.updater(app).map_err(failed)?;
+    updater.check().await.map_err(failed)
+}
+
 pub async fn download(app: AppHandle, update: Update, cancel: Arc<Notify>) {
+    if let Err(detail) = app.state::<Updates>().inner().source.read_proxy(&app).await {
+        return fail(&app, UpdateState::Available, UpdateFault::Unreachable, detail);
+    }
     let too_large = Notify::new();
     let (mut received, mut shown) = (0_u64, None);
     let on_chunk = |length: usize, total: Option<u64>| {

@@ -1,10 +1,14 @@
 //! Where updates come from, and whose signature they need.
 
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use tauri::AppHandle;
+use engine::ports::{Networks, Routing};
+use tauri::{AppHandle, Manager};
 use tauri_plugin_updater::{Updater, UpdaterExt};
 use url::Url;
+
+use super::lock;
 
 const CHECK_TIMEOUT: Duration = Duration::from_secs(30);
 /// A download may take long, but not stall for this long.
@@ -15,6 +19,8 @@ pub struct Source {
     url: Url,
     /// A minisign public key in Base64, as `tauri signer generate` writes it.
     key: String,
+    /// The plugin builds a client for the check and another for the download, which may be days later.
+    routing: Arc<Mutex<Routing>>,
 }
 
 impl Source {
@@ -28,16 +34,33 @@ impl Source {
         };
         let url = setting("SENDOFF_UPDATE_URL", option_env!("SENDOFF_UPDATE_URL"))?.parse().ok()?;
         let key = setting("SENDOFF_UPDATE_KEY", option_env!("SENDOFF_UPDATE_KEY"))?;
-        is_installed.then_some(Self { url, key })
+        is_installed.then_some(Self { url, key, routing: Arc::default() })
+    }
+
+    /// Reads the proxy setting for the next request. The error says why that must not be made.
+    pub async fn read_proxy(&self, app: &AppHandle) -> Result<(), String> {
+        let networks = Arc::clone(app.state::<Arc<dyn Networks>>().inner());
+        let Some(egress) = networks.egress() else { return Ok(()) };
+        let routing = egress.routing().await;
+        let problem = routing.problem();
+        *lock(&self.routing) = routing;
+        problem.map_or(Ok(()), |problem| Err(problem.to_string()))
     }
 
     pub fn updater(&self, app: &AppHandle) -> tauri_plugin_updater::Result<Updater> {
-        let exiting = app.clone();
+        let (exiting, routing) = (app.clone(), Arc::clone(&self.routing));
         app.updater_builder()
             .endpoints(vec![self.url.clone()])?
             .pubkey(self.key.clone())
             .timeout(CHECK_TIMEOUT)
-            .configure_client(|client| client.https_only(!cfg!(debug_assertions)).read_timeout(READ_TIMEOUT))
+            // not the plugin's `proxy`, which logs the password
+            .configure_client(move |client| {
+                let client = client.https_only(!cfg!(debug_assertions)).read_timeout(READ_TIMEOUT);
+                match &*lock(&routing) {
+                    Routing::Through(proxy) => proxy.configure(client),
+                    Routing::Direct | Routing::Blocked(_) => client,
+                }
+            })
             // on Windows the plugin starts the installer and exits without going through the event loop
             .on_before_exit(move || {
                 crate::stop::finish(&exiting);

@@ -38,6 +38,7 @@ pub const TEST: &[&str] = &[
     "python3",
     "python3-venv",
     "tesseract-ocr",
+    "tinyproxy-bin",
     "tzdata",
     "webkit2gtk-driver",
     "xauth",

@@ -1,13 +1,17 @@
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
+use std::time::{Duration, Instant};
 
 use async_trait::async_trait;
 use domain::network::Network;
-use egress::{Egress, EgressError, Exception, Policy};
+use egress::{Egress, EgressError, Exception, Policy, Routing};
 use engine::ports::{Clock, NetworkSettings, Networks};
 use networks::fetch::{FetchError, Fetched, Get};
 use networks::page::{self, Page};
 use networks::services::Services;
 use networks::{Adapter, BlueskyConfig, CallError, Server};
+
+/// macOS starts a program to read its proxy.
+const SYSTEM_PROXY_KEPT: Duration = Duration::from_secs(5);
 
 /// The social networks, reached through the one guarded HTTP client.
 #[derive(Debug)]
@@ -17,6 +21,7 @@ pub struct SystemNetworks {
     services: Services,
     /// What is set now; also keeps two changes from mixing.
     settings: Mutex<Option<NetworkSettings>>,
+    system_proxy: Mutex<Option<(Instant, Routing)>>,
 }
 
 impl SystemNetworks {
@@ -36,6 +41,7 @@ impl SystemNetworks {
             services: Services::new(egress.clone()),
             egress,
             settings: Mutex::default(),
+            system_proxy: Mutex::default(),
         }
     }
 }
@@ -64,6 +70,13 @@ impl Networks for SystemNetworks {
 
     fn egress(&self) -> Option<&Egress> {
         Some(&self.egress)
+    }
+
+    fn system_proxy(&self) -> Routing {
+        let mut kept = self.system_proxy.lock().unwrap_or_else(PoisonError::into_inner);
+        kept.take_if(|(read_at, _)| read_at.elapsed() > SYSTEM_PROXY_KEPT);
+        let read = || (Instant::now(), Routing::from_standard_variables().unwrap_or_else(crate::os::proxy::read));
+        kept.get_or_insert_with(read).1.clone()
     }
 
     fn forbids_webhook(&self, url: &str) -> bool {

@@ -34,6 +34,7 @@ pub mod personas;
 pub mod plan;
 pub mod plugins;
 pub mod privacy;
+pub mod proxy;
 pub mod queues;
 pub mod recommendations;
 pub mod reposts;

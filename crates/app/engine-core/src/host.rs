@@ -120,6 +120,7 @@ impl Host {
             crate::stop::where_asked();
             crate::stop::later(&ports)
         };
+        crate::proxy::apply(&ports, &options.place.profile, Some(Arc::clone(&vault)));
         let own = Box::pin(open_with(&options.place.profile, vault, false, &ports, &events)).await?;
         own.sort_with(features.embed);
         let configured = ports.networks.configure(&settings::for_networks(&own.settings()));

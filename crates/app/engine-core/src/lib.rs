@@ -39,6 +39,7 @@ pub mod plugins;
 pub mod ports;
 mod privacy;
 mod program;
+mod proxy;
 pub mod publisher;
 mod recurrence;
 pub mod replies;

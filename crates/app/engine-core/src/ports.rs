@@ -10,6 +10,7 @@ use domain::hash::ContentHash;
 use domain::id::{JobId, OrganisationId, PostId};
 use domain::network::Network;
 use jiff::Timestamp;
+pub use networks::Routing;
 use networks::fetch::{FetchError, Fetched, Get};
 use networks::page::Page;
 use networks::{Adapter, CallError};
@@ -94,6 +95,11 @@ pub trait Networks: Send + Sync + fmt::Debug {
     /// What plug-ins send their requests through. `None` if this port reaches no network.
     fn egress(&self) -> Option<&networks::Egress> {
         None
+    }
+
+    /// The proxy that is set on this computer for all programs. It may block.
+    fn system_proxy(&self) -> Routing {
+        Routing::Direct
     }
 
     /// The publishing services. `None` if this port reaches none.

@@ -21,6 +21,7 @@ locale::texts! {
     machine,
     notices,
     plugin_accounts,
+    proxy,
     publisher,
     recommendations,
     remote_scheduling,

@@ -25,7 +25,7 @@ impl Server {
     /// Nothing answers.
     #[boxed::boxed]
     pub async fn found_at(&self, address: &Address) -> Result<Option<Self>, Failure> {
-        let trial = Self::new(Egress::new(self.egress.policy())?, self.origin.clone());
+        let trial = Self::new(Egress::new(self.egress.policy())?.with_proxy_of(&self.egress), self.origin.clone());
         trial.reach_at(address);
         match trial.egress.send(Request::get(trial.at("/healthz")).redirects(0)).await {
             Ok(_) => Ok(Some(trial)),

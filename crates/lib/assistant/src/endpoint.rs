@@ -118,6 +118,12 @@ impl Endpoint {
         Self { key: key.to_owned(), ..self }
     }
 
+    /// Reaches the server through whichever proxy `egress` uses.
+    #[must_use]
+    pub fn with_proxy_of(self, egress: &Egress) -> Self {
+        Self { egress: self.egress.with_proxy_of(egress), ..self }
+    }
+
     pub fn url(&self) -> &str {
         self.base.as_str()
     }

@@ -66,6 +66,7 @@ pub mod plugins;
 pub mod posts;
 pub mod privacy;
 pub mod program;
+pub mod proxy;
 pub mod publishing;
 pub mod queues;
 pub mod recommendations;

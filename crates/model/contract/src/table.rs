@@ -9,6 +9,9 @@ macro_rules! commands {
             program::GetProgram => program::Program, "get_program", Reads[Program, Vault];
             program::NamePerson => program::Saved, "name_person", Writes[Program];
             program::ChangeSettings => program::Settings, "change_settings", Writes[Program];
+            proxy::GetProxy => proxy::ProxyStatus, "get_proxy", Reads[Program, Vault];
+            proxy::SetProxy => proxy::ProxyStatus, "set_proxy", Writes[Program];
+            proxy::CheckProxy => proxy::ProxyCheck, "check_proxy", Writes[];
             program::FinishWelcome => (), "finish_welcome", Writes[Program];
             program::OpenSample => (), "open_sample", Writes[Everything];
             program::LeaveSample => (), "leave_sample", Writes[Everything];

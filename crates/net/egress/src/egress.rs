@@ -109,19 +109,19 @@ impl Egress {
         source.routing().await
     }
 
-    /// Sends a `HEAD` request on a new connection, and returns the proxy that it went through.
+    /// Sends a `HEAD` request on a new connection, and returns the proxy that it went through and the status.
     ///
     /// # Errors
     /// As [`Egress::send`], but a proxy that opens no tunnel is asked again for its exact reason.
     #[boxed::boxed]
-    pub async fn check_connection(&self, url: &Url) -> Result<Option<Proxy>, EgressError> {
+    pub async fn check_connection(&self, url: &Url) -> Result<(Option<Proxy>, u16), EgressError> {
         let target = Target::check(url, &self.policy())?;
         let proxy = self.routing().await.choose(&target.host, target.port)?;
         let sent = self.send(Request::head(url).fresh_connection()).await;
         if let (Err(EgressError::Proxy { .. }), Some(proxy), Scheme::Https) = (&sent, &proxy, target.scheme) {
             proxy.tunnel(&*self.shared.resolver, &target.host, target.port).await?;
         }
-        sent.map(|_| proxy)
+        sent.map(|response| (proxy, response.status))
     }
 
     /// Replaces the policy. Requests already under way finish under the old one; connections made under it are not

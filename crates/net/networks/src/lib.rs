@@ -57,7 +57,7 @@ pub use adapter::{
 };
 pub use bluesky::{Bluesky, BlueskyConfig};
 pub use credential::{Credential, Unreadable};
-pub use egress::{Bytes, Egress, Upload};
+pub use egress::{Bytes, Egress, EgressError, Proxy, ProxyProblem, ProxySource, Routing, Upload};
 pub use error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
 pub use mastodon::Mastodon;
 pub use server::{Server, ServerError};

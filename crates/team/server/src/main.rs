@@ -44,6 +44,9 @@ fn main() -> ExitCode {
 }
 
 async fn run(settings: Settings) -> ExitCode {
+    if let Some(problem) = egress::Routing::from_variable().and_then(|routing| routing.problem()) {
+        return refuse(&format!("{}: {problem}", egress::PROXY_VARIABLE));
+    }
     let command = settings.command.clone();
     if let Some(Command::Machine(arguments)) = command {
         let ran = async { server::machine::command::run(settings, arguments, Box::pin(Stop::new()?.told())).await };

@@ -1,10 +1,11 @@
-use contract::ApiError;
+use contract::{ApiError, Code};
 use yew::prelude::*;
 
 use super::connect::{Remedy, remedy};
 use crate::components::{Button, Icon, Notice, NoticeTone};
 use crate::frame::context::use_frame;
 use crate::route::{Route, use_go};
+use crate::screens::proxy::ProxyButton;
 
 #[derive(Properties, PartialEq)]
 pub struct FailedProps {
@@ -35,6 +36,7 @@ pub fn Failed(props: &FailedProps) -> Html {
         html! { <Button id="connect-again" icon={Icon::Refresh} busy={props.busy} {onclick}>{ texts.frame.retry() }</Button> }
     };
     let actions = match remedy(props.error.code) {
+        Remedy::Again if props.error.code == Code::Unreachable => html! { <><ProxyButton />{ again() }</> },
         Remedy::Again => again(),
         Remedy::Retype => Html::default(),
         Remedy::Allow => {

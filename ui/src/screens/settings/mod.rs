@@ -73,6 +73,7 @@ pub fn SettingsScreen(props: &Props) -> Html {
         </> },
         Route::Security => card(html! { <Vault /> }),
         Route::Advanced => html! { <>
+            { section(t.proxy.title(), html! { <crate::screens::proxy::ProxySetting /> }) }
             { section(t.hosting.section(), html! { <hosting::BucketSettings /> }) }
             { section(words.servers(), html! { <Servers {settings} {change} /> }) }
         </> },

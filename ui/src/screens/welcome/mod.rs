@@ -118,6 +118,7 @@ pub fn WelcomeScreen() -> Html {
                 </div>
                 <footer class="welcome-foot">
                     <LanguageChoice value={settings.language} onchange={on_language} />
+                    <crate::screens::proxy::ProxyButton look={Look::Quiet} />
                     <ThemeChoice value={settings.theme} onchange={on_theme} />
                 </footer>
             </div>

@@ -88,6 +88,7 @@ locale::texts! {
     planner,
     player,
     privacy,
+    proxy,
     queues,
     recommendations,
     reposts,

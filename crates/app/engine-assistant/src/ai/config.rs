@@ -101,7 +101,11 @@ pub(super) fn llama_server(engine: &Engine, config: &Config) -> Option<PathBuf> 
 /// Without a key.
 pub(super) fn endpoint(engine: &Engine, url: &str) -> Result<Endpoint, ApiError> {
     require_on(engine)?;
-    State::of(engine).connections.endpoint(url, &engine.model_owner().settings().private_servers).map_err(failure)
+    let endpoint = State::of(engine).connections.endpoint(url, &engine.model_owner().settings().private_servers);
+    Ok(match (endpoint.map_err(failure)?, engine.ports.networks.egress()) {
+        (endpoint, Some(egress)) => endpoint.with_proxy_of(egress),
+        (endpoint, None) => endpoint,
+    })
 }
 
 /// The row of the credential table for an endpoint's key. It follows from the URL, so no key is ever sent to another one.

@@ -149,6 +149,10 @@ async fn fetch(engine: &Engine, file: &File, (before, total): (u64, u64), job: &
         .connections
         .for_downloads(&engine.model_owner().settings().private_servers)
         .map_err(failure)?;
+    let client = match engine.ports.networks.egress() {
+        Some(egress) => client.with_proxy_of(egress),
+        None => client,
+    };
     let folder = std::path::absolute(config::models_folder(engine)).map_err(|error| storage_io(&error))?;
     let on_progress = |done: u64, size: u64| {
         job.report(|progress| (progress.done, progress.total) = (before + done, total.max(size)))

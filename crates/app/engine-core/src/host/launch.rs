@@ -42,6 +42,7 @@ impl Launcher {
     /// Why it didn't open. `locked` is set if it needs [`Launcher::unlock`] or [`Launcher::recover`].
     pub fn start(&self, options: Options, features: Features) -> BoxFuture<'_, Result<Host, ApiError>> {
         Box::pin(async move {
+            crate::proxy::apply(&self.ports, &self.profile, None);
             loop {
                 let (was_encrypted, events) = (is_encrypted(&self.profile), broadcast::channel(EVENTS_KEPT).0);
                 let vault = self.ask_keyring().await?;

@@ -62,6 +62,7 @@ pub(super) async fn watch_log(engine: Shared) {
             if let Err(error) = engine.follow_pause(Origin::Shell).await {
                 tracing::warn!(error.code = ?error.code, "whether publishing is paused could not be read");
             }
+            crate::proxy::follow(&engine);
             if let Err(error) = settings::follow(&engine).await {
                 tracing::warn!(error.code = ?error.code, "the settings could not be read");
             }

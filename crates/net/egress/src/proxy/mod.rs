@@ -32,7 +32,7 @@ pub enum ProxyProblem {
     UnsupportedScheme,
     #[error("the list of hosts to reach without the proxy isn't valid")]
     BadDirectHosts,
-    #[error("the system uses a proxy script (PAC), which isn't supported. Enter the proxy's address in Settings")]
+    #[error("proxy scripts (PAC) aren't supported. Enter the proxy's address and port instead")]
     Script,
     #[error("the proxy setting can't be read")]
     Unreadable,
@@ -123,6 +123,12 @@ impl Proxy {
     /// [`ProxyProblem::BadDirectHosts`].
     pub fn with_direct_hosts(mut self, list: &str) -> Result<Self, ProxyProblem> {
         if self.direct.add(list) { Ok(self) } else { Err(ProxyProblem::BadDirectHosts) }
+    }
+
+    /// Whether [`Proxy::with_direct_hosts`] accepts this list.
+    #[must_use]
+    pub fn are_direct_hosts(list: &str) -> bool {
+        DirectHosts::default().add(list)
     }
 
     /// With an error, requests for the proxy fail with it, and direct hosts are still reached.

@@ -7,10 +7,12 @@ mod limits;
 mod names;
 mod outcome;
 mod proxies;
+mod proxy_settings;
 mod redirects;
 mod requests;
 mod secure;
 mod server;
+mod through_proxy;
 mod urls;
 
 use std::net::SocketAddr;

@@ -17,10 +17,10 @@ use super::server::Server;
 use crate::tls::Tls;
 use crate::{Egress, EgressError, Request};
 
-const CERTIFICATE: &[u8] = include_bytes!("fixtures/certificate.der");
+pub(super) const CERTIFICATE: &[u8] = include_bytes!("fixtures/certificate.der");
 const KEY: &[u8] = include_bytes!("fixtures/key.der");
 
-fn acceptor(protocol: &[u8]) -> TlsAcceptor {
+pub(super) fn acceptor(protocol: &[u8]) -> TlsAcceptor {
     let provider = Arc::new(rustls::crypto::ring::default_provider());
     let builder = ServerConfig::builder_with_provider(provider).with_safe_default_protocol_versions().unwrap();
     let key = PrivateKeyDer::Pkcs8(PrivatePkcs8KeyDer::from(KEY));
@@ -40,7 +40,7 @@ fn url(host: &str, server: &Server) -> String {
     format!("https://{host}:{}/", server.address.port())
 }
 
-async fn secure_server() -> Server {
+pub(super) async fn secure_server() -> Server {
     let acceptor = acceptor(b"http/1.1");
     Server::start(move |stream, requests| {
         let acceptor = acceptor.clone();
@@ -74,6 +74,8 @@ async fn a_wrong_name_or_an_unknown_issuer_ends_before_the_request() {
     let stranger = Tls::only(RootCertStore::empty()).unwrap();
     let egress = Egress::assemble(policy(&[server.address]), Script::new(&[&["127.0.0.1"]]), stranger);
     let unknown = egress.send(Request::post(url("sendoff.test", &server))).await.unwrap_err();
+    assert!(unknown.is_untrusted_certificate() && unknown.to_string().contains("root certificate"), "{unknown}");
+    assert!(!wrong.is_untrusted_certificate() && wrong.to_string().contains("another name"), "{wrong}");
     for error in [wrong, unknown] {
         assert!(matches!(error, EgressError::Tls { .. }) && error.never_sent(), "{error:?}");
     }

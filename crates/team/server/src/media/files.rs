@@ -198,5 +198,14 @@ fn s3_of(s3: &S3) -> Stored<Arc<dyn ObjectStore>> {
         builder =
             builder.with_endpoint(endpoint.as_str().trim_end_matches('/')).with_allow_http(endpoint.scheme() == "http");
     }
+    if let Some(egress::Routing::Through(proxy)) = egress::Routing::from_variable() {
+        let amazon = format!("s3.{}.amazonaws.com", s3.region);
+        let host = s3.endpoint.as_ref().and_then(url::Url::host_str).unwrap_or(&amazon);
+        let port = s3.endpoint.as_ref().and_then(url::Url::port_or_known_default).unwrap_or(443);
+        builder = builder.with_proxy_url(proxy.secret_url());
+        if proxy.is_direct(host, port) {
+            builder = builder.with_proxy_excludes(host.trim_matches(['[', ']']));
+        }
+    }
     Ok(Arc::new(builder.build()?))
 }

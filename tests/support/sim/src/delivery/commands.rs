@@ -25,7 +25,7 @@ pub const NOT_PLAYED: &[&str] = &[
     // They change which computer has a login or may use it (`tests/headless`: entrusted, machine, sign_ins).
     "unlock_vault recover_vault replace_vault add_by_hand choose_accounts paste_callback
     forget_app_keys remove_organisation_app save_bucket forget_bucket
-    revoke_device sign_out_of_server move_to_machine cancel_move change_settings
+    revoke_device sign_out_of_server move_to_machine cancel_move change_settings set_proxy
     change_plan",
     // They replace or erase a workspace (`tests/headless`: at_rest, privacy, retention, and the backup tests).
     "take_back_workspace restore_workspace confirm_restore encrypt_workspace decrypt_workspace delete_my_account delete_organisation
@@ -37,7 +37,7 @@ pub const NOT_PLAYED: &[&str] = &[
 /// They can't send or stop a post, a reply or an edit.
 pub const UNRELATED: &str = "
     name_person finish_welcome open_sample leave_sample create_vault renew_recovery_key protect_vault
-    confirm_recovery_key save_recovery_key cancel_connect refresh_avatars set_avatar check_connection
+    confirm_recovery_key save_recovery_key cancel_connect refresh_avatars set_avatar check_connection check_proxy
     renew_machine_recovery_key set_up_machine_backups turn_off_machine_backups set_alarms test_alarms
     save_app_keys save_organisation_app set_up_backups turn_off_backups choose_backup_folder back_up_workspace
     test_backup repair_workspace cancel_backup save_fact import_fact delete_fact save_audience delete_audience save_voice
