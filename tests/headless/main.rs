@@ -16,6 +16,7 @@ mod background;
 mod best_times;
 mod blocked;
 mod bring;
+mod browser;
 mod bulk_edits;
 mod by_hand;
 mod cards;

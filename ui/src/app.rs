@@ -11,11 +11,13 @@ use yew_router::prelude::*;
 
 use crate::backend::use_query;
 use crate::frame::Shell;
+use crate::frame::connection::{Disconnected, use_connection};
 use crate::frame::context::Clock;
 use crate::i18n::{Texts, group_digits_for, last_used, texts, use_loaded};
 use crate::later::{Later, Part};
 use crate::platform;
 use crate::screens::start_error::StartErrorProps;
+use crate::state::browser::{Connection, is_in_browser};
 use crate::state::{time, time_format, unsent};
 
 /// How often times such as "in 3 min" are written anew, in milliseconds.
@@ -25,7 +27,9 @@ const TICK_MS: u32 = 20_000;
 pub fn App() -> Html {
     use_effect_with((), |()| {
         platform::keep_links_inside();
-        platform::limit_context_menu();
+        if !is_in_browser() {
+            platform::limit_context_menu();
+        }
         platform::leave_keys_to_input_methods();
     });
     html! { <HashRouter><Gate /></HashRouter> }
@@ -66,6 +70,8 @@ fn Gate() -> Html {
     let timeless = program.data.as_deref().map(|program| Program { now: Timestamp::UNIX_EPOCH, ..program.clone() });
     let shown = use_memo(timeless, |timeless| timeless.clone().map(Rc::new));
     let now = use_now(&shown, program.data.as_ref().map(|program| program.now));
+    let connection = use_connection();
+    let is_connected = connection == Connection::Open;
     let inner = match (&*shown, &program.error) {
         _ if loaded.is_none() => html! { <Blank /> },
         (Some(program), _) => {
@@ -73,13 +79,18 @@ fn Gate() -> Html {
                 Clock { now, zone_name: program.zone.clone().into(), zone: time::zone(&program.zone), texts: t };
             html! { <Shell program={program.clone()} {clock} /> }
         }
-        (None, Some(error)) => {
+        (None, Some(error)) if is_connected => {
             let (error, retry, busy) = (error.clone(), program.retry.clone(), program.fetching);
             html! { <Later part={Part::StartError(StartErrorProps { error, retry, busy })} meanwhile={html! { <Blank /> }} /> }
         }
-        (None, None) => html! { <Blank /> },
+        (None, _) => html! { <Blank /> },
     };
-    html! { <ContextProvider<&'static Texts> context={t}>{ inner }</ContextProvider<&'static Texts>> }
+    html! {
+        <ContextProvider<&'static Texts> context={t}>
+            { inner }
+            if !is_connected && loaded.is_some() { <Disconnected {connection} /> }
+        </ContextProvider<&'static Texts>>
+    }
 }
 
 /// The place of the frame while the program starts; appears after 150 ms.

@@ -49,7 +49,7 @@ addEventListener('error', ({ error }) => mend(error))
 addEventListener('unhandledrejection', ({ reason }) => mend(reason))
 
 // For the shell's `unload.rs`: the route, or null if unloading the page would lose something.
-const NOT_STORED = 'dialog[open], .assistant-panel, .picker, .recovery-key, .toast.error'
+const NOT_STORED = 'dialog[open], .assistant-panel, .picker, .toast.error'
 const SAVED_OR_FILTER = '.paper textarea, .filter-text input, [type=checkbox], [type=radio], [type=file]'
 const edited = new WeakSet()
 let isZoomed = false
@@ -58,12 +58,14 @@ addEventListener('keydown', ({ ctrlKey, metaKey, key }) => {
   if ((ctrlKey || metaKey) && ['+', '=', '-', '0'].includes(key)) isZoomed = key !== '0'
 }, true)
 addEventListener('wheel', ({ ctrlKey }) => { isZoomed ||= ctrlKey }, { passive: true })
-globalThis.routeIfIdle = () => {
+// a browser asks before it closes such a tab
+globalThis.hasUnsavedTyping = () => {
   const isUnsaved = (field) => edited.has(field) && field.value !== '' && !field.matches(SAVED_OR_FILTER)
-  const stays = isZoomed || document.querySelector(NOT_STORED) ||
-    [...document.querySelectorAll('input, textarea')].some(isUnsaved) || globalThis.hasUnsavedWork?.()
-  return stays ? null : location.hash
+  return document.querySelector('.recovery-key') !== null ||
+    [...document.querySelectorAll('input, textarea')].some(isUnsaved) || globalThis.hasUnsavedWork?.() === true
 }
+globalThis.routeIfIdle = () =>
+  isZoomed || document.querySelector(NOT_STORED) || globalThis.hasUnsavedTyping() ? null : location.hash
 
 // in English, because the texts may be what failed to load
 const say = (sentence) => {

@@ -69,6 +69,7 @@ pub fn build(more: &[&str]) -> Result<PathBuf> {
     execute(programs().arg("--bins").args(more))?;
     let built = cargo_target()?.join("dist");
     plugins::build_into(&built)?;
+    ui::copy_into(&built)?;
     Ok(built)
 }
 
@@ -137,7 +138,8 @@ fn update_key(variable: impl Fn(&str) -> Option<String>) -> Result<Option<String
 
 /// What the bundler needs in addition to `tauri.conf.json`. Sidecars can't be listed there: every build would require them.
 fn configuration(sidecars: &[PathBuf], catalogue: &Path, update_key: Option<&str>) -> Value {
-    let resources = json!({ catalogue.display().to_string(): plugins::FOLDER });
+    let interface = catalogue.with_file_name(ui::FOLDER).display().to_string();
+    let resources = json!({ catalogue.display().to_string(): plugins::FOLDER, interface: ui::FOLDER });
     let bundle =
         json!({ "externalBin": sidecars, "resources": resources, "createUpdaterArtifacts": update_key.is_some() });
     match update_key {

@@ -1,8 +1,8 @@
 //! `cargo xtask install`: the window and the command line for the current user, without administrator rights.
 
 use crate::dist::{self, CLI, DESKTOP};
-use crate::plugins;
 use crate::process::{note, root, run as execute, step, succeeds};
+use crate::{plugins, ui};
 use anyhow::{Context, Result, ensure};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,6 +11,7 @@ use std::process::Command;
 /// Below the prefix, on Linux.
 const LAUNCHER: &str = "share/applications/Sendoff.desktop";
 const PLUGINS: &str = "lib/Sendoff/sendoff-plugins";
+const INTERFACE: &str = "lib/Sendoff/sendoff-interface";
 const ICON: &str = "share/icons/hicolor/scalable/apps/sendoff-desktop.svg";
 
 #[derive(Debug, clap::Args)]
@@ -65,6 +66,7 @@ fn on_linux(built: &Path, prefix: &Path) -> Result<()> {
         replace(&built.join(name), &prefix.join("bin").join(name))?;
     }
     plugins::copy(&built.join(plugins::FOLDER), &prefix.join(PLUGINS))?;
+    ui::copy(&built.join(ui::FOLDER), &prefix.join(INTERFACE))?;
     replace(&root().join("icons/icon.svg"), &prefix.join(ICON))?;
     fs::create_dir_all(prefix.join("share/applications"))?;
     fs::write(prefix.join(LAUNCHER), launcher(&prefix.join("bin").join(DESKTOP)))
@@ -101,7 +103,8 @@ fn on_windows(args: &Args) -> Result<()> {
 fn uninstall(prefix: &Path, app: &Path) -> Result<()> {
     step(&format!("removing Sendoff from {}", prefix.display()));
     let bin = prefix.join("bin");
-    for path in [bin.join(DESKTOP), bin.join(CLI), prefix.join(LAUNCHER), prefix.join(ICON), prefix.join(PLUGINS)] {
+    let resources = [LAUNCHER, ICON, PLUGINS, INTERFACE].map(|name| prefix.join(name));
+    for path in [bin.join(DESKTOP), bin.join(CLI)].into_iter().chain(resources) {
         remove(&path)?;
     }
     if cfg!(target_os = "macos") { remove(app) } else { Ok(()) }
@@ -142,14 +145,16 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let (built, prefix) = (folder.path(), folder.path().join("my $5 apps"));
         fs::create_dir(built.join(plugins::FOLDER)).unwrap();
+        fs::create_dir(built.join(ui::FOLDER)).unwrap();
         for version in ["old", "new"] {
-            for name in [DESKTOP, CLI, "sendoff-plugins/ghost.wasm"] {
+            for name in [DESKTOP, CLI, "sendoff-plugins/ghost.wasm", "sendoff-interface/index.html"] {
                 fs::write(built.join(name), version).unwrap();
             }
             on_linux(built, &prefix).unwrap();
         }
         assert_eq!(fs::read_to_string(prefix.join("bin/sendoff")).unwrap(), "new");
         assert_eq!(fs::read_to_string(prefix.join(PLUGINS).join("ghost.wasm")).unwrap(), "new");
+        assert_eq!(fs::read_to_string(prefix.join(INTERFACE).join("index.html")).unwrap(), "new");
         let launcher = fs::read_to_string(prefix.join(LAUNCHER)).unwrap();
         assert!(launcher.contains(r#"/my \\$5 apps/bin/sendoff-desktop" %u"#), "{launcher}");
 
@@ -157,6 +162,6 @@ mod tests {
         uninstall(&prefix, &prefix.join("Applications/Sendoff.app")).unwrap();
         let left: Vec<_> = fs::read_dir(prefix.join("bin")).unwrap().map(|entry| entry.unwrap().file_name()).collect();
         assert_eq!(left, ["other"]);
-        assert!(!prefix.join(LAUNCHER).exists() && !prefix.join(ICON).exists() && !prefix.join(PLUGINS).exists());
+        assert!([LAUNCHER, ICON, PLUGINS, INTERFACE].iter().all(|name| !prefix.join(name).exists()));
     }
 }

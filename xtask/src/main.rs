@@ -41,7 +41,7 @@ struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Bring this machine to the open window: install what is missing, build, start
+    /// Bring this machine to the open window: install what is missing, build, start. Without a screen, serve it to a browser
     Run(RunArgs),
     /// Install the window and the command line for the current user
     Install(install::Args),

@@ -1,17 +1,23 @@
-//! `cargo xtask run`: from a fresh machine to the open window.
+//! `cargo xtask run`: from a fresh machine to the open window, or to a link for a browser where there is no screen.
 
-use crate::process::{beside, cargo_dev, cargo_target, exit_code, note, run as execute, step};
+use crate::process::{beside, cargo, cargo_dev, cargo_target, exit_code, note, run as execute, step};
 use crate::{dist, plugins, prerequisites, texts, ui};
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result};
 use std::path::PathBuf;
 use std::process::{Command, ExitCode};
 
 /// Brings the machine there and becomes the program: its exit code is the answer.
 pub fn run(release: bool, args: &[String]) -> ExitCode {
-    let started = prepare(release).and_then(|program| {
-        needs_display()?;
+    let (prepared, task): (_, &[&str]) = if has_screen() {
+        (prepare_window(release), &[])
+    } else {
+        step("this session has no screen, so Sendoff will be served to a browser");
+        (prepare_command_line(release), &["serve", "--browser"])
+    };
+    let started = prepared.and_then(|program| {
         step("starting Sendoff");
-        Command::new(&program).args(args).status().with_context(|| format!("could not start {}", program.display()))
+        let status = Command::new(&program).args(task).args(args).status();
+        status.with_context(|| format!("could not start {}", program.display()))
     });
     match started {
         Ok(status) => status.code().and_then(|code| u8::try_from(code).ok()).map_or(ExitCode::FAILURE, ExitCode::from),
@@ -19,7 +25,7 @@ pub fn run(release: bool, args: &[String]) -> ExitCode {
     }
 }
 
-fn prepare(release: bool) -> Result<PathBuf> {
+fn prepare_window(release: bool) -> Result<PathBuf> {
     let program = dist::executable(dist::DESKTOP);
     if release {
         return Ok(dist::build(&[])?.join(program));
@@ -36,7 +42,25 @@ fn prepare(release: bool) -> Result<PathBuf> {
     step("program");
     execute(cargo_dev("build").args(["--package", "sendoff", "--bin", dist::DESKTOP]))?;
     plugins::build_into(&built)?;
+    ui::copy_into(&built)?;
     Ok(built.join(program))
+}
+
+fn prepare_command_line(release: bool) -> Result<PathBuf> {
+    let built = cargo_target()?.join(if release { "dist" } else { "debug" });
+    let program = built.join(dist::executable(dist::CLI));
+    if !release && !program.exists() {
+        announce_first_build();
+    }
+    prerequisites::for_building()?;
+    if release {
+        ui::build_beside_engine(ui::Profile::Release, cargo().args(["build", "--locked", "--profile", "dist"]))?;
+    } else {
+        ui::build_beside_engine(ui::Profile::Quick, &mut cargo_dev("build"))?;
+    }
+    plugins::build_into(&built)?;
+    ui::copy_into(&built)?;
+    Ok(program)
 }
 
 fn announce_first_build() {
@@ -50,14 +74,7 @@ fn announce_first_build() {
     note("later ones compile only what changed");
 }
 
-fn needs_display() -> Result<()> {
-    let there = |name| std::env::var_os(name).is_some_and(|value| !value.is_empty());
-    if cfg!(target_os = "linux") && !there("DISPLAY") && !there("WAYLAND_DISPLAY") {
-        note("everything is built, but this session has no screen to open a window on");
-        bail!(
-            "run this in a desktop session, or on a screen that nobody sees (Debian: xvfb, dbus):\n\n    \
-             xvfb-run -a dbus-run-session -- cargo xtask run\n"
-        );
-    }
-    Ok(())
+fn has_screen() -> bool {
+    let is_set = |name| std::env::var_os(name).is_some_and(|value| !value.is_empty());
+    !cfg!(target_os = "linux") || is_set("DISPLAY") || is_set("WAYLAND_DISPLAY")
 }

@@ -1,4 +1,4 @@
-//! `cargo xtask ui`: the interface as files that the program embeds.
+//! `cargo xtask ui`: the interface as files, which the window embeds and `sendoff serve --browser` serves.
 //!
 //! Cargo builds the WASM, `wasm-bindgen-cli-support` (a library at the version of the lock file, so no tool has to be
 //! installed) writes its JavaScript, and `target/ui-dist` receives both together with `ui/index.html`, the style sheets that it
@@ -7,13 +7,15 @@
 use crate::prerequisites::rust_target;
 use crate::process::{beside, cargo, cargo_target, note, root, run, step, target};
 use crate::texts;
-use anyhow::{Context, Result, anyhow, bail};
+use anyhow::{Context, Result, anyhow, bail, ensure};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::UNIX_EPOCH;
 
+/// The name of the command line's copy, beside the executable or among its resources.
+pub const FOLDER: &str = "sendoff-interface";
 const PACKAGE: &str = "sendoff-ui";
 const WASM_TARGET: &str = "wasm32-unknown-unknown";
 const BOOT: &str = include_str!("boot.js");
@@ -100,6 +102,7 @@ pub fn build(profile: Profile) -> Result<()> {
     files.insert(PathBuf::from("index.html"), html.into_bytes());
     files.insert(PathBuf::from(SHEET), sheet.into_bytes());
     files.insert(PathBuf::from("boot.js"), BOOT.as_bytes().to_vec());
+    files.insert(PathBuf::from("icon.svg"), fs::read(root().join("icons/icon.svg"))?);
 
     let changed = replace(&dist(), &files)?;
     let code = files.iter().filter(|(name, _)| name.extension().is_some_and(|end| end == "wasm"));
@@ -107,6 +110,19 @@ pub fn build(profile: Profile) -> Result<()> {
     let sizes = sizes.join(" + ");
     note(&format!("{} files, {changed} changed, WASM {sizes}, in {}", files.len(), dist().display()));
     Ok(())
+}
+
+/// Puts the built interface beside the executables in `programs`.
+pub fn copy_into(programs: &Path) -> Result<()> {
+    copy(&dist(), &programs.join(FOLDER))
+}
+
+/// Makes the folder `to` a copy of an interface.
+pub fn copy(interface: &Path, to: &Path) -> Result<()> {
+    let mut files = BTreeMap::new();
+    collect(interface, Path::new(""), &mut files)?;
+    ensure!(files.contains_key(Path::new("index.html")), "{} holds no interface", interface.display());
+    replace(to, &files).map(drop)
 }
 
 /// The page with one style sheet in place of all that it names, and that sheet: the window draws nothing before the last of

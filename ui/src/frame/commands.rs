@@ -20,6 +20,7 @@ use crate::i18n::use_texts;
 use crate::platform;
 use crate::route::{Route, use_go};
 use crate::screen::Entry;
+use crate::state::browser::is_in_browser;
 use crate::state::calendar::{Action, View};
 use crate::state::keys::Cmd;
 
@@ -131,7 +132,9 @@ pub fn use_frame_commands(actions: FrameActions) {
         bound.push(Bound { cmd: Cmd::BeAway, run: actions.away, title: None });
     }
     bound.extend(use_profiles(program.sample, actions.sync));
-    bound.push(Bound::new(Cmd::Quit, move || quit(&toaster)));
+    if !is_in_browser() {
+        bound.push(Bound::new(Cmd::Quit, move || quit(&toaster)));
+    }
     bound.extend(actions.stepping);
     use_commands(bound);
 }

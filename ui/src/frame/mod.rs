@@ -4,6 +4,7 @@ mod brand;
 pub mod bring;
 mod changes;
 pub mod commands;
+pub mod connection;
 pub mod context;
 mod dialogs;
 mod focus;

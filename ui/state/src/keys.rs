@@ -198,6 +198,13 @@ mod tests {
     }
 
     #[test]
+    fn no_command_needs_keys_that_browsers_keep_for_themselves() {
+        for chord in Cmd::all().flat_map(Cmd::keys).filter(|chord| chord.main) {
+            assert!(!["n", "t", "w", "q", "Tab", "PageUp", "PageDown"].contains(&chord.key), "{chord:?}");
+        }
+    }
+
+    #[test]
     fn a_sequence_runs_its_command_and_not_that_of_its_second_key() {
         let mut keyboard = Keyboard::default();
         let bound = [Cmd::NewPost, Cmd::Go(crate::screens::Route::Calendar), Cmd::Go(crate::screens::Route::Today)];

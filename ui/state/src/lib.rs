@@ -10,6 +10,7 @@
 
 pub mod backend;
 pub mod board;
+pub mod browser;
 pub mod calendar;
 pub mod chains;
 pub mod comments;

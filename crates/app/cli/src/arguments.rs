@@ -16,13 +16,15 @@ Exit codes:
 Environment:
   SENDOFF_PASSPHRASE  The vault's passphrase, if it has one
   SENDOFF_BROWSER     A program to open URLs with instead of the default browser
+  SENDOFF_INTERFACE   The interface's folder for `serve --browser`, if it isn't installed beside this program
   SENDOFF_LOG         Log level for the log in the profile's folder: error, warn, info (default), debug, trace
 
 Examples:
   sendoff post \"Rye is back\" --to bluesky --at \"tomorrow 09:30\" --media rye.jpg
   sendoff describe create_post
   sendoff call get_today
-  sendoff --profile ~/work serve";
+  sendoff --profile ~/work serve
+  sendoff serve --browser";
 
 /// Draft, schedule and publish social media posts from the command line.
 #[derive(Debug, Parser)]
@@ -69,7 +71,7 @@ pub enum Task {
     ///
     /// Prints one line of JSON for each event, including each post that is published or fails. If another Sendoff process already
     /// publishes for this profile, this one waits and takes over when that one exits.
-    Serve,
+    Serve(crate::serve::Arguments),
     /// Serve the Model Context Protocol on standard input and output, for AI agents
     ///
     /// An agent can read the calendar, personas, trends and insights, check a text, and save ideas and drafts. It can't sign off,

@@ -1,6 +1,7 @@
 //! `sendoff`: everything that the program with the window does, from the command line.
 
 mod arguments;
+mod browser;
 mod call;
 mod completions;
 mod demo;
@@ -67,7 +68,7 @@ async fn run(arguments: Arguments) -> Outcome {
             call::run(place, ask_passphrase, &command, request.as_deref(), persona.as_deref()).await
         }
         Task::Import(import) => import::run(place, ask_passphrase, import).await,
-        Task::Serve => serve::run(place, ask_passphrase).await,
+        Task::Serve(arguments) => serve::run(place, ask_passphrase, arguments).await,
         Task::Mcp => mcp::run(place).await,
         Task::Demo { posts, business } => demo::run(&place, posts, business).await,
     }

@@ -85,7 +85,8 @@ pub async fn vault(host: &Host, ask: bool) -> Result<(), ApiError> {
     }
 }
 
-fn passphrase(ask: bool) -> Result<Option<Zeroizing<String>>, ApiError> {
+/// From the environment, or from the terminal if `ask` allows it.
+pub fn passphrase(ask: bool) -> Result<Option<Zeroizing<String>>, ApiError> {
     if let Ok(given) = std::env::var(VARIABLE) {
         return Ok(Some(Zeroizing::new(given)));
     }

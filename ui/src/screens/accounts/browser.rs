@@ -6,6 +6,7 @@ use super::connect::minutes_left;
 use super::paste::Paste;
 use crate::components::{Button, Icon, Look};
 use crate::frame::context::use_frame;
+use crate::state::browser::is_in_browser;
 
 #[derive(Properties, PartialEq)]
 pub struct BrowserProps {
@@ -42,6 +43,8 @@ pub fn Browser(props: &BrowserProps) -> Html {
         Some(ComeBack::Loopback) => ComeBack::DeepLink,
         _ => ComeBack::Loopback,
     };
+    // in a browser the only way back is a loopback port, which a tunnel doesn't forward
+    let (one_way, paste) = (props.one_way || is_in_browser(), props.paste || is_in_browser());
     html! {
         <div class="browser-wait stack" role="status">
             <div class="row"><progress aria-label={t.browser_waiting()} /></div>
@@ -54,14 +57,14 @@ pub fn Browser(props: &BrowserProps) -> Html {
                     <Button icon={Icon::Link} onclick={reopen}>{ t.browser_again() }</Button>
                     <Button icon={Icon::Copy} onclick={toaster.copies(&props.flow.url)}>{ t.browser_copy() }</Button>
                 </div>
-                if !props.one_way || props.paste {
-                    <details class="own-server" open={props.expects_paste}>
+                if !one_way || paste {
+                    <details class="own-server" open={props.expects_paste || is_in_browser()}>
                         <summary>{ t.browser_stuck() }</summary>
-                        if !props.one_way {
+                        if !one_way {
                             <p class="sm">{ t.browser_other() }</p>
                             <Button onclick={props.on_other.reform(move |_: MouseEvent| other)}>{ t.browser_other_go() }</Button>
                         }
-                        if props.paste { <Paste /> }
+                        if paste { <Paste /> }
                     </details>
                 }
             }

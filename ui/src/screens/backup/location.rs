@@ -10,6 +10,7 @@ use crate::backend::use_action;
 use crate::components::{Button, Field, Icon, Segmented, TextInput};
 use crate::i18n::use_texts;
 use crate::screens::networks::hosting::bucket_fields;
+use crate::state::browser::is_in_browser;
 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Location {
@@ -78,9 +79,10 @@ pub fn LocationFields(props: &Props) -> Html {
                 <Field id="backup-folder" label={t.folder()} hint={props.hint}>
                     <div class="row">
                         <TextInput id="backup-folder" class="grow" autofocus=true value={location.folder.clone()} {oninput} onenter={props.onenter.clone()} />
-                        if !props.elsewhere { <Button icon={Icon::Folder} busy={action.is_busy()} onclick={browse}>{ t.browse() }</Button> }
+                        if !props.elsewhere && !is_in_browser() { <Button icon={Icon::Folder} busy={action.is_busy()} onclick={browse}>{ t.browse() }</Button> }
                     </div>
                 </Field>
+                if !props.elsewhere && is_in_browser() { <p class="hint">{ texts.browser.on_server() }</p> }
                 { error_notice(&action, texts) }
             }
         </>

@@ -72,6 +72,7 @@ use crate::screens::insights::PostResults;
 use crate::screens::networks::hosting::MediaHostWarning;
 use crate::screens::networks::{ArticleTitles, CostBox, NetworkOptions, option_violations};
 use crate::screens::reposts::{RepostPlan, RepostsBox};
+use crate::state::browser::is_in_browser;
 use crate::state::comments::{Thread, passages, threads};
 use crate::state::keys::Cmd;
 
@@ -447,8 +448,11 @@ fn use_flush() {
     use_effect_with((), |()| {
         let listeners = web_sys::window().map(|window| {
             let hide = EventListener::new(&window, "pagehide", |_| desk::flush());
-            let seen =
-                window.document().map(|document| EventListener::new(&document, "visibilitychange", |_| desk::flush()));
+            // a look at another tab must not confirm half a sentence
+            let seen = window
+                .document()
+                .filter(|_| !is_in_browser())
+                .map(|document| EventListener::new(&document, "visibilitychange", |_| desk::flush()));
             (hide, seen)
         });
         move || drop(listeners)

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::frame::context::{use_frame, use_program};
 use crate::frame::team::use_team;
 use crate::screens::settings::use_settings;
+use crate::state::browser::is_in_browser;
 
 #[derive(Properties, PartialEq)]
 pub struct StayOnProps {
@@ -18,7 +19,8 @@ pub fn StayOn(props: &StayOnProps) -> Html {
     let t = &texts.compose;
     let (alone, sample) = (use_team().is_none(), use_program().sample);
     let (settings, change) = use_settings();
-    let text = if alone { t.stay_on().into() } else { props.in_team.clone() };
+    let stay_on = if is_in_browser() { texts.browser.stay_on() } else { t.stay_on() };
+    let text = if alone { stay_on.into() } else { props.in_team.clone() };
     let onclick = move |_: MouseEvent| {
         change.set(|settings| settings.start_at_login = true);
         toaster.say(t.said_start_at_login());
@@ -27,7 +29,7 @@ pub fn StayOn(props: &StayOnProps) -> Html {
         if !text.is_empty() {
             <p class="xs muted stay-on">
                 { text }
-                if !settings.start_at_login && !sample {
+                if !settings.start_at_login && !sample && !is_in_browser() {
                     { " " }<button type="button" class="text-link" id="start-at-login-now" {onclick}>{ texts.settings.start_at_login() }</button>
                 }
             </p>

@@ -19,6 +19,7 @@ use crate::components::{
 use crate::frame::context::{Undoable, use_frame};
 use crate::i18n::problem;
 use crate::platform;
+use crate::state::browser::is_in_browser;
 
 const FORMATS: [(ReportFormat, &str); 3] =
     [(ReportFormat::Pdf, "PDF"), (ReportFormat::Xlsx, "Excel"), (ReportFormat::Csv, "CSV")];
@@ -97,7 +98,7 @@ pub fn ReportDialog(props: &Props) -> Html {
                 match call(request).await {
                     Ok(report) => {
                         done.set(Some(report));
-                        platform::focus_when_drawn("report-open");
+                        platform::focus_when_drawn(if is_in_browser() { "report-done" } else { "report-open" });
                     }
                     Err(error) => toaster.fail(&error),
                 }
@@ -124,10 +125,14 @@ pub fn ReportDialog(props: &Props) -> Html {
         let footer = html! {
             <>
                 <Button look={Look::Quiet} onclick={Callback::from(move |_: MouseEvent| done.set(None))}>{ t.back() }</Button>
-                <Button onclick={close}>{ texts.frame.done() }</Button>
-                <Button id="report-save-as" icon={Icon::Download} busy={action.is_busy()} onclick={save_as}>{ t.save_as() }</Button>
-                <Button id="report-open" look={Look::Go} icon={Icon::Link}
-                    onclick={Callback::from(move |_: MouseEvent| toaster.run_quietly(OpenReport { path: path.clone() }))}>{ t.open() }</Button>
+                if is_in_browser() {
+                    <Button id="report-done" look={Look::Go} onclick={close}>{ texts.frame.done() }</Button>
+                } else {
+                    <Button onclick={close}>{ texts.frame.done() }</Button>
+                    <Button id="report-save-as" icon={Icon::Download} busy={action.is_busy()} onclick={save_as}>{ t.save_as() }</Button>
+                    <Button id="report-open" look={Look::Go} icon={Icon::Link}
+                        onclick={Callback::from(move |_: MouseEvent| toaster.run_quietly(OpenReport { path: path.clone() }))}>{ t.open() }</Button>
+                }
             </>
         };
         return html! {

@@ -9,6 +9,7 @@ use crate::route::use_go;
 use crate::screens::backup::BackupsRow;
 use crate::screens::export::{EverythingDialog, ExportDialog};
 use crate::screens::import::ImportDialog;
+use crate::state::browser::is_in_browser;
 use crate::state::keys::Cmd;
 
 /// Where everything lies, and how to take it along.
@@ -38,6 +39,7 @@ pub fn Data() -> Html {
                 <div class="grow">
                     <span class="label">{ words.folder() }</span>
                     <p class="mono path">{ &program.profile }</p>
+                    if is_in_browser() { <p class="hint">{ t.browser.on_server() }</p> }
                 </div>
                 <Button icon={Icon::Copy} onclick={copy}>{ t.frame.copy() }</Button>
             </div>
@@ -110,8 +112,12 @@ pub fn About() -> Html {
                 <p class="hint">{ t.settings.font() }</p>
             </div>
             <div class="setting across">
-                <p class="grow hint">{ t.settings.quit_hint() }</p>
-                <Button id="quit" onclick={Callback::from(move |_: MouseEvent| quit(&toaster))}>{ t.command(Cmd::Quit) }</Button>
+                if is_in_browser() {
+                    <p class="grow hint">{ t.browser.stop_hint() }</p>
+                } else {
+                    <p class="grow hint">{ t.settings.quit_hint() }</p>
+                    <Button id="quit" onclick={Callback::from(move |_: MouseEvent| quit(&toaster))}>{ t.command(Cmd::Quit) }</Button>
+                }
             </div>
         </>
     }

@@ -1,5 +1,6 @@
 //! Settings: short pages, on which each change is saved at once.
 
+mod browser;
 mod change;
 mod choices;
 mod data;
@@ -28,6 +29,7 @@ use crate::route::Route;
 use crate::screen::Entry;
 use crate::screens::assistant;
 use crate::screens::networks::hosting;
+use crate::state::browser::is_in_browser;
 
 pub use self::change::{Change, use_settings};
 pub use self::choices::{ThemeChoice, ZoneChoice};
@@ -79,7 +81,7 @@ pub fn SettingsScreen(props: &Props) -> Html {
         </> },
         Route::About => html! { <>
             { card(html! { <About /> }) }
-            { section(t.updates.title(), html! { <updates::Updates {settings} {change} /> }) }
+            if !is_in_browser() { { section(t.updates.title(), html! { <updates::Updates {settings} {change} /> }) } }
             // it is opened beside the own profile
             if !team { { section(words.sample(), html! { <Sample /> }) } }
         </> },
@@ -153,6 +155,7 @@ fn Notifications(props: &PartProps) -> Html {
     };
     html! {
         <>
+            if is_in_browser() { <browser::BrowserNotifications /> }
             <div class="setting"><Switch id="notify-published" label={t.settings.notify_published()} on={settings.notify_published} onchange={published} /></div>
             <div class="setting"><Switch id="notify-trouble" label={t.settings.notify_trouble()} hint={t.settings.notify_trouble_hint()} on={settings.notify_trouble} onchange={trouble} /></div>
             <div class="setting"><Switch id="notify-titles" label={t.settings.notify_titles()} hint={t.settings.notify_titles_hint()} on={settings.notify_titles} onchange={titles} /></div>

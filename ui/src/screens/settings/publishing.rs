@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::PartProps;
 use crate::components::{Select, Switch};
 use crate::frame::context::{use_frame, use_program};
+use crate::state::browser::is_in_browser;
 
 /// Whether posts go out, and how late they may.
 #[component]
@@ -46,7 +47,9 @@ pub fn PublishingSection(props: &PartProps) -> Html {
     html! {
         <>
             <div class="setting"><Switch id="publishing" label={words.publish()} {hint} {on} onchange={switch} disabled={fixed} /></div>
-            <div class="setting"><Switch id="start-at-login" label={words.start_at_login()} hint={words.start_at_login_hint()} on={settings.start_at_login} onchange={on_login} disabled={program.sample} /></div>
+            if !is_in_browser() {
+                <div class="setting"><Switch id="start-at-login" label={words.start_at_login()} hint={words.start_at_login_hint()} on={settings.start_at_login} onchange={on_login} disabled={program.sample} /></div>
+            }
             <div class="setting across">
                 <div class="grow">
                     <label for="grace" class="label">{ words.grace() }</label>

@@ -35,6 +35,7 @@ locale::texts! {
     automations,
     backup,
     bring,
+    browser,
     calendar,
     campaigns,
     cards,

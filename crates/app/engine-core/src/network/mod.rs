@@ -130,9 +130,12 @@ async fn list_option_choices(call: &Call, command: ListOptionChoices) -> Result<
 #[handler]
 async fn paste_callback(call: &Call, command: PasteCallback) -> Result<(), ApiError> {
     let url = Some(command.url.0.trim()).filter(|url| url.len() <= 8_192).and_then(|url| Url::parse(url).ok());
-    let back = url.as_ref().and_then(parse_return).filter(|back| call.engine.flows.waits_for(back));
     let sentence =
         "This URL doesn't belong to a sign-in in progress. Copy the whole URL from the browser's address bar.";
-    crate::connect::finish(&call.engine, back.ok_or_else(|| ApiError::new(Code::BadRequest, sentence))?).await;
+    match url.as_ref().and_then(parse_return) {
+        Some(back) if call.engine.flows.waits_for(&back) => crate::connect::finish(&call.engine, back).await,
+        Some(back) if call.host.teams().flows.waits_for(&back) => crate::teams::sign_in::finish(&call.host, back).await,
+        _ => return Err(ApiError::new(Code::BadRequest, sentence)),
+    }
     Ok(())
 }

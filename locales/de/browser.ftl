@@ -1,0 +1,12 @@
+lost = Diese Seite erreicht Sendoff nicht
+lost-advice = Prüfen Sie, ob „sendoff serve --browser“ läuft, und gegebenenfalls Ihren SSH-Tunnel. Die Seite verbindet sich automatisch wieder.
+refused = Diese Seite braucht den aktuellen Link von Sendoff
+refused-advice = „sendoff serve --browser“ gibt bei jedem Start einen neuen Link aus. Fügen Sie ihn in die Adressleiste dieses Tabs ein. Ihre Eingaben bleiben erhalten.
+stop-hint = Wenn Sie diesen Tab schließen, wird weiter veröffentlicht. Um Sendoff zu beenden, drücken Sie Strg+C, wo Sie es gestartet haben.
+stay-on = Der Computer, auf dem Sendoff läuft, muss zu der Zeit an sein. Diesen Tab können Sie schließen.
+on-server = Dieser Ordner liegt auf dem Computer, auf dem Sendoff läuft.
+notifications = Benachrichtigungen in diesem Browser
+notifications-not-asked = Bis Sie sie erlauben, erscheinen Benachrichtigungen nur auf dem Computer, auf dem Sendoff läuft.
+notifications-granted = Sie erscheinen, solange ein Sendoff-Tab geöffnet ist.
+notifications-denied = Ihr Browser blockiert sie. Sie können sie in seinen Einstellungen für diese Website erlauben.
+notifications-allow = Benachrichtigungen erlauben

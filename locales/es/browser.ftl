@@ -1,0 +1,12 @@
+lost = Esta página no puede conectar con Sendoff
+lost-advice = Comprueba que «sendoff serve --browser» sigue en marcha, y tu túnel SSH si usas uno. La página se reconecta automáticamente.
+refused = Esta página necesita el enlace actual de Sendoff
+refused-advice = «sendoff serve --browser» muestra un enlace nuevo en cada inicio. Pégalo en la barra de direcciones de esta pestaña. Lo que escribiste aquí se conserva.
+stop-hint = Cerrar esta pestaña no detiene la publicación. Para detener Sendoff, pulsa Ctrl+C donde lo iniciaste.
+stay-on = A esa hora, el equipo que ejecuta Sendoff debe estar encendido. Puedes cerrar esta pestaña.
+on-server = Esta carpeta está en el equipo que ejecuta Sendoff.
+notifications = Notificaciones en este navegador
+notifications-not-asked = Hasta que las permitas, las notificaciones solo aparecen en el equipo que ejecuta Sendoff.
+notifications-granted = Se muestran mientras haya una pestaña de Sendoff abierta.
+notifications-denied = Tu navegador las bloquea. Puedes permitirlas en sus ajustes para este sitio.
+notifications-allow = Permitir notificaciones

@@ -1,0 +1,12 @@
+lost = Cette page ne parvient pas à joindre Sendoff
+lost-advice = Vérifiez que « sendoff serve --browser » est en cours d’exécution, ainsi que votre tunnel SSH le cas échéant. La page se reconnecte automatiquement.
+refused = Cette page a besoin du lien actuel de Sendoff
+refused-advice = « sendoff serve --browser » affiche un nouveau lien à chaque démarrage. Collez-le dans la barre d’adresse de cet onglet. Ce que vous avez saisi ici est conservé.
+stop-hint = Fermer cet onglet n’arrête pas la publication. Pour arrêter Sendoff, appuyez sur Ctrl+C là où vous l’avez lancé.
+stay-on = À cette heure-là, l’ordinateur qui exécute Sendoff doit être allumé. Vous pouvez fermer cet onglet.
+on-server = Ce dossier se trouve sur l’ordinateur qui exécute Sendoff.
+notifications = Notifications dans ce navigateur
+notifications-not-asked = Tant que vous ne les autorisez pas, les notifications n’apparaissent que sur l’ordinateur qui exécute Sendoff.
+notifications-granted = Elles s’affichent tant qu’un onglet Sendoff est ouvert.
+notifications-denied = Votre navigateur les bloque. Vous pouvez les autoriser dans ses réglages pour ce site.
+notifications-allow = Autoriser les notifications

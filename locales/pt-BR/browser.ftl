@@ -1,0 +1,12 @@
+lost = Esta página não consegue acessar o Sendoff
+lost-advice = Verifique se “sendoff serve --browser” está em execução, e também seu túnel SSH, se usar um. A página se reconecta automaticamente.
+refused = Esta página precisa do link atual do Sendoff
+refused-advice = “sendoff serve --browser” mostra um novo link a cada início. Cole-o na barra de endereços desta aba. O que você digitou aqui é mantido.
+stop-hint = Fechar esta aba não interrompe a publicação. Para encerrar o Sendoff, pressione Ctrl+C onde você o iniciou.
+stay-on = O computador que executa o Sendoff precisa estar ligado nesse horário. Você pode fechar esta aba.
+on-server = Esta pasta fica no computador que executa o Sendoff.
+notifications = Notificações neste navegador
+notifications-not-asked = Até você permitir, as notificações aparecem só no computador que executa o Sendoff.
+notifications-granted = Elas aparecem enquanto houver uma aba do Sendoff aberta.
+notifications-denied = Seu navegador as bloqueia. Você pode permiti-las nas configurações dele para este site.
+notifications-allow = Permitir notificações
