@@ -21,6 +21,8 @@ services:
       # without a file there is no "=", so the variable stays unset
       - SENDOFF_SMTP_PASSWORD_FILE${SMTP_PASSWORD_FILE:+=/run/secrets/smtp-password}
       - SENDOFF_MAIL_FROM=${SENDOFF_MAIL_FROM:-Sendoff <sendoff@example.com>}
+      - SENDOFF_PROXY=${SENDOFF_PROXY:-}
+      - SENDOFF_NO_PROXY=${SENDOFF_NO_PROXY:-}
     secrets: [smtp-password]
     # the trial mailbox shares this container's network, so it can't publish its port itself
     ports: ["127.0.0.1:${MAILBOX_PORT:-8025}:8025"]
@@ -70,6 +72,8 @@ services:
     network_mode: host
     environment:
       SENDOFF_PASSPHRASE: ${PUBLISHER_PASSPHRASE:-}
+      SENDOFF_PROXY: ${SENDOFF_PROXY:-}
+      SENDOFF_NO_PROXY: ${SENDOFF_NO_PROXY:-}
     volumes: ["publisher:/var/lib/sendoff"]
 
   # its SMTP is on the server's own loopback: mails without TLS go nowhere else

@@ -15,6 +15,8 @@ services:
     stop_grace_period: 70s
     environment:
       SENDOFF_ADDRESS: ${SENDOFF_ADDRESS:?the host name or IP address at which your computer reaches this machine}
+      SENDOFF_PROXY: ${SENDOFF_PROXY:-}
+      SENDOFF_NO_PROXY: ${SENDOFF_NO_PROXY:-}
     ports: ["8443:8443"]
     volumes: ["data:/var/lib/sendoff"]
 
