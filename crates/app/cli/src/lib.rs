@@ -38,7 +38,13 @@ pub fn main(arguments: impl Iterator<Item = OsString>) -> ExitCode {
 
 /// Like [`main`], with the exit code as a number.
 pub fn execute(arguments: impl Iterator<Item = OsString>) -> u8 {
-    let arguments = Arguments::parse_from(std::iter::once("sendoff".into()).chain(arguments));
+    let arguments = std::iter::once("sendoff".into()).chain(arguments).collect();
+    background::with_main_stack(|| start(arguments))
+        .unwrap_or_else(|error| Outcome::Unusable(format!("Sendoff couldn't start: {error}")).report())
+}
+
+fn start(arguments: Vec<OsString>) -> u8 {
+    let arguments = Arguments::parse_from(arguments);
     adapters::protect_process();
     let runtime = match tokio::runtime::Runtime::new() {
         Ok(runtime) => runtime,

@@ -174,7 +174,7 @@ pub(super) async fn restore(
         // under its own name, an encrypted file would be checked against the hash of its plain content
         let part = format!("{name}.part");
         match write_file(repository, task, &root, &part, file).await {
-            Ok(()) => fs::rename(root.path.join(part), root.path.join(name)).map_err(|error| storage_io(&error))?,
+            Ok(()) => disk::rename(root.path.join(part), root.path.join(name)).map_err(|error| storage_io(&error))?,
             Err(error) if !is_damage(&error) || !is_media(name) => return Err(error),
             Err(_) if skip_damaged => lost.push(WorkspaceFile { path: name.clone(), name: name.clone() }),
             Err(error) => {

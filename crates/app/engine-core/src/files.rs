@@ -53,12 +53,8 @@ impl Fresh {
         // closed first: an open file keeps its name on some systems
         let file = self.file.take();
         drop(file);
-        std::fs::rename(&self.beside, &self.path).inspect_err(|_| drop(std::fs::remove_file(&self.beside)))?;
-        #[cfg(unix)]
-        if let Some(folder) = self.path.parent() {
-            File::open(folder)?.sync_all()?;
-        }
-        Ok(())
+        disk::rename(&self.beside, &self.path).inspect_err(|_| drop(std::fs::remove_file(&self.beside)))?;
+        self.path.parent().map_or(Ok(()), disk::sync_folder)
     }
 }
 

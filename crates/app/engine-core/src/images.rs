@@ -78,9 +78,8 @@ pub(crate) async fn remove(folder: &Path, id: MediaId) -> Result<(), ApiError> {
 pub fn put(folder: &Folder, from: &Path, to: &Path) -> std::io::Result<()> {
     let shelf = to.parent().unwrap_or(to);
     std::fs::create_dir_all(shelf)?;
-    std::fs::rename(from, to)?;
-    #[cfg(unix)]
-    std::fs::File::open(shelf)?.sync_all()?;
+    disk::rename(from, to)?;
+    disk::sync_folder(shelf)?;
     // encryption may have been turned on or off since it was written
     folder.files.convert(to).map(drop)
 }

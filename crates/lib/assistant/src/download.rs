@@ -46,7 +46,8 @@ async fn download(egress: &Egress, file: &File, folder: &Path, on_progress: Prog
         fs::remove_file(&partial).await?;
         return Err(Error::Checksum);
     }
-    fs::rename(&partial, &path).await?;
+    let finished = path.clone();
+    tokio::task::spawn_blocking(move || disk::rename(partial, finished)).await.map_err(std::io::Error::other)??;
     Ok(path)
 }
 

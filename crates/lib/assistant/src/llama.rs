@@ -84,6 +84,7 @@ impl Server {
         command.envs(OPTIONS).env("LLAMA_API_KEY", key);
         command.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(std::fs::File::create(log)?).kill_on_drop(true);
         let mut child = command.spawn().map_err(|error| Error::DidNotStart(error.to_string()))?;
+        subprocess::end_with_parent(child.id());
         let lifeline = child.stdin.take();
         match tokio::time::timeout(START_TIMEOUT, loaded(&endpoint, &mut child)).await {
             Ok(true) => Ok(Self { launch, endpoint, _lifeline: lifeline, child: child.into() }),

@@ -24,6 +24,20 @@ const FAILING_AFTER: u32 = 3;
 /// a job that works once an hour from recovering in its sleep.
 const MIN_RECOVERY: Duration = Duration::from_secs(5 * 60);
 
+/// What Linux and macOS give a main thread. Windows gives it 1 MB.
+const MAIN_STACK: usize = 8 << 20;
+
+/// Runs a program's `main` on a thread whose stack has the same size on every system. A panic is passed on.
+///
+/// # Errors
+/// The system refuses another thread.
+pub fn with_main_stack<T: Send>(main: impl FnOnce() -> T + Send) -> std::io::Result<T> {
+    std::thread::scope(|scope| {
+        let thread = std::thread::Builder::new().name("main".to_owned()).stack_size(MAIN_STACK);
+        Ok(thread.spawn_scoped(scope, main)?.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+    })
+}
+
 /// The state of all jobs with one name. The engine runs most jobs once for each workspace.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Health {

@@ -102,9 +102,15 @@ impl Files {
         let encrypted = matches!(writer, Writer::Encrypted(_));
         fill(&mut writer)?;
         writer.finish()?.sync_all()?;
-        unfinished.persist(path)?;
-        #[cfg(unix)]
-        File::open(folder)?.sync_all()?;
+        // `persist`, not a plain rename: on Windows it also clears the mark that keeps a temporary file off the disk
+        let mut unfinished = Some(unfinished);
+        disk::retry_while_in_use(|| {
+            unfinished.take().map_or(Ok(()), |file| file.persist(path)).map_err(|failed| {
+                unfinished = Some(failed.path);
+                failed.error
+            })
+        })?;
+        disk::sync_folder(folder)?;
         // A conversion that began meanwhile may have missed the file.
         if encrypted == self.encrypts() { Ok(()) } else { self.convert(path).map(drop) }
     }

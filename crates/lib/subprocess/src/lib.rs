@@ -3,6 +3,9 @@
 //! An AppImage's launcher points `LD_LIBRARY_PATH`, `PATH`, GTK's variables and others at the bundle. The system's browser or
 //! ffmpeg would load the bundle's older libraries and fail. Sendoff's own environment must stay, because the web view needs it.
 
+#[cfg(windows)]
+mod job;
+
 use std::env;
 use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
@@ -18,6 +21,18 @@ pub fn command(program: impl AsRef<OsStr>) -> Command {
         leave_bundle(&mut command, Path::new(&bundle), env::vars_os());
     }
     command
+}
+
+/// Has Windows end a child when this process ends, even if it is killed. A child that stayed would keep its memory, and the
+/// installer couldn't replace its file. Call it right after starting any program but the user's browser, with the child's id.
+/// It does nothing on other systems, or where Windows refuses.
+pub fn end_with_parent(child: impl Into<Option<u32>>) {
+    #[cfg(windows)]
+    if let Some(id) = child.into() {
+        job::add(id);
+    }
+    #[cfg(not(windows))]
+    let _ = child.into();
 }
 
 fn leave_bundle(command: &mut Command, bundle: &Path, variables: impl Iterator<Item = (OsString, OsString)>) {

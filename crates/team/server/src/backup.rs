@@ -4,7 +4,7 @@
 //! again; the other way round it would remember what never was. Files of media lie beside them under the hash of their bytes, and are
 //! copied last, by whatever copies files. The ledgers hold the organisations' keys, so this order also gives every value its key.
 
-use std::fs::{self, File};
+use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
@@ -52,7 +52,7 @@ async fn copy(config: &Config, to: &Path, with_key: bool) -> Result<(), BackupEr
     for name in [database::FILE, organisations::place::FILE] {
         let copy = to.join(name);
         copy_database(&config.data.join(name), &copy).await?;
-        File::open(&copy).and_then(|file| file.sync_all()).map_err(wrong(&copy))?;
+        disk::sync_file(&copy).map_err(wrong(&copy))?;
     }
     if config.data.join(crate::machine::command::ADDRESS_FILE).exists() {
         eprintln!("This copy leaves out the machine's logins. For a full backup, open Settings > Team in Sendoff.");
@@ -62,9 +62,16 @@ async fn copy(config: &Config, to: &Path, with_key: bool) -> Result<(), BackupEr
     }
     let key: PathBuf = config.key_file.clone().unwrap_or_else(|| config.data.join(keys::FILE));
     let copy = to.join(keys::FILE);
-    // with its permissions
-    fs::copy(&key, &copy).map_err(wrong(&key))?;
-    File::open(&copy).and_then(|file| file.sync_all()).map_err(wrong(&copy))
+    let original = fs::File::open(&key).map_err(wrong(&key))?;
+    copy_key(original, &copy).and_then(|()| disk::sync_folder(to)).map_err(wrong(&copy))
+}
+
+/// The copy gets the key's permissions only after it is written, because a key file is often read-only.
+fn copy_key(mut original: fs::File, to: &Path) -> io::Result<()> {
+    let mut copy = fs::File::create_new(to)?;
+    io::copy(&mut original, &mut copy)?;
+    copy.set_permissions(original.metadata()?.permissions())?;
+    copy.sync_all()
 }
 
 /// SQLite's own copy: what was committed when it began, compacted.

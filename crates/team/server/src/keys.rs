@@ -305,7 +305,7 @@ fn create(path: &Path) -> Result<(), CreateError> {
 
 /// Makes a new file's name survive a power cut, before anything is encrypted with its key.
 fn sync_folder(file: &Path) -> io::Result<()> {
-    file.parent().filter(|_| cfg!(unix)).map_or(Ok(()), |folder| fs::File::open(folder)?.sync_all())
+    file.parent().map_or(Ok(()), disk::sync_folder)
 }
 
 /// Whether anybody but its owner may read or write the file. Elsewhere than on Unix the folder's own protection counts.

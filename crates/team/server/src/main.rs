@@ -22,6 +22,10 @@ const SILENT: [&str; 8] =
     ["rmcp=off", "sqlx=off", "hyper=off", "h2=off", "rustls=off", "lettre=off", "reqwest=off", "webauthn_rs_core=off"];
 
 fn main() -> ExitCode {
+    background::with_main_stack(start).unwrap_or_else(|error| refuse(&format!("a thread failed to start: {error}")))
+}
+
+fn start() -> ExitCode {
     let settings = Settings::parse();
     // a pairing code must not scroll away
     let level = if matches!(settings.command, Some(Command::Machine(_))) { "warn" } else { "info" };

@@ -97,6 +97,7 @@ async fn run(program: &Path, arguments: &[&str], input: &[u8], deadline: Instant
     #[cfg(windows)]
     command.creation_flags(0x0800_0000);
     let mut child = command.spawn().ok()?;
+    subprocess::end_with_parent(child.id());
     let mut stdin = child.stdin.take()?;
     let write = async move { stdin.write_all(input).await };
     let (_, output) = timeout_at(deadline, futures::future::join(write, child.wait_with_output())).await.ok()?;

@@ -258,7 +258,7 @@ fn link_files(from: &Path, to: &Path) -> io::Result<()> {
     } else if from.exists() && !to.exists() && std::fs::hard_link(from, to).is_err() {
         let partial = to.with_extension("moving");
         std::fs::copy(from, &partial)?;
-        std::fs::rename(partial, to)?;
+        disk::rename(partial, to)?;
     }
     Ok(())
 }

@@ -203,7 +203,7 @@ async fn finish(host: &Host, there: &Engine) -> Result<(), ApiError> {
     let copy = there.store.backup(own.now()).await.map_err(|error| errors::open(&error))?;
     own.store.copy_history(&copy).await.map_err(|error| storage(&error))?;
     let kept = own.folder.join(store::DatabaseFiles::BEFORE_MOVE);
-    tokio::fs::rename(copy, kept).await.map_err(|error| errors::storage_io(&error))?;
+    crate::blocking::blocking(move || disk::rename(copy, kept)).await?.map_err(|error| errors::storage_io(&error))?;
     own.store.delete_setting(crate::owners::UPDATED).await.map_err(|error| storage(&error))?;
     own.update_owners().await;
     host.teams().drop_team(there.require_team()?.organisation).await?;

@@ -34,23 +34,19 @@ const REPLACED: [&str; 16] = [
     "machine",
 ];
 
-fn sync(folder: &Path) -> io::Result<()> {
-    if cfg!(unix) { fs::File::open(folder)?.sync_all() } else { Ok(()) }
-}
-
 fn move_all(from: &Path, to: &Path) -> io::Result<()> {
     for name in REPLACED.into_iter().filter(|name| from.join(name).exists()) {
         fail::fail_point!("restore-swap");
-        fs::rename(from.join(name), to.join(name))?;
+        disk::rename(from.join(name), to.join(name))?;
     }
-    sync(to).and_then(|()| sync(from))
+    disk::sync_folder(to).and_then(|()| disk::sync_folder(from))
 }
 
 pub fn commit(profile: &Path, now: Timestamp) -> io::Result<()> {
     let (staging, aside) = (profile.join(STAGING), format!("before-restore-{}", now.as_millisecond()));
     crate::files::replace(&staging.join(SET_ASIDE), aside.as_bytes())?;
-    fs::rename(staging, profile.join(READY))?;
-    sync(profile)
+    disk::rename(staging, profile.join(READY))?;
+    disk::sync_folder(profile)
 }
 
 fn finish(profile: &Path, ready: &Path) -> io::Result<()> {
@@ -70,7 +66,7 @@ fn finish(profile: &Path, ready: &Path) -> io::Result<()> {
         // fails unless it is empty
         fs::remove_dir(aside).ok();
         fs::remove_file(marker)?;
-        sync(ready)?;
+        disk::sync_folder(ready)?;
     }
     move_all(ready, profile)?;
     // the workspace is complete, so leftovers must not keep it from opening

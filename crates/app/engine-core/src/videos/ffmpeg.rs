@@ -200,6 +200,7 @@ pub(super) fn supervise<T: Send>(
         tracing::warn!(%error, "a program for videos did not start");
         missing().with_detail(error.to_string())
     })?);
+    subprocess::end_with_parent(running.0.id());
     let (Some(output), Some(faults)) = (running.0.stdout.take(), running.0.stderr.take()) else {
         return Err(storage_io(&std::io::Error::other("no pipes")));
     };

@@ -142,7 +142,7 @@ fn move_aside(dir: &Path, now: Timestamp) -> Result<Option<PathBuf>, OpenError> 
     files::make_private_dir(&aside)?;
     for path in there {
         if let Some(name) = path.file_name() {
-            fs::rename(&path, aside.join(name)).map_err(OpenError::io(&path))?;
+            disk::rename(&path, aside.join(name)).map_err(OpenError::io(&path))?;
         }
     }
     files::sync_dir(&aside)?;

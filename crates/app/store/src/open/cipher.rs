@@ -184,7 +184,7 @@ impl Converted {
             }
         };
         let _ = last.close().await;
-        std::fs::rename(&self.0, database).map_err(OpenError::io(database))
+        disk::rename(&self.0, database).map_err(OpenError::io(database))
     }
 }
 

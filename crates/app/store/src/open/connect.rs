@@ -26,6 +26,9 @@ pub(crate) fn options(database: &Path) -> SqliteConnectOptions {
         .busy_timeout(BUSY)
         .foreign_keys(true)
         .synchronous(SqliteSynchronous::Full)
+        // macOS leaves a commit in the drive's cache otherwise
+        .pragma("fullfsync", "1")
+        .pragma("checkpoint_fullfsync", "1")
         .pragma("mmap_size", "0")
         .pragma("trusted_schema", "OFF")
         .pragma("cell_size_check", "ON")
@@ -221,6 +224,8 @@ pub(crate) async fn assert_settings(connection: &DatabaseConnection) -> Result<(
     let pool = connection.get_sqlite_connection_pool();
     let expected = [
         ("synchronous", "PRAGMA synchronous", 2..=2),
+        ("fullfsync", "PRAGMA fullfsync", 1..=1),
+        ("checkpoint_fullfsync", "PRAGMA checkpoint_fullfsync", 1..=1),
         ("foreign_keys", "PRAGMA foreign_keys", 1..=1),
         ("busy_timeout", "PRAGMA busy_timeout", 5_000..=i64::MAX),
         ("mmap_size", "PRAGMA mmap_size", 0..=0),

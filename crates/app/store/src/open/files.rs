@@ -96,22 +96,17 @@ pub(crate) fn restrict(path: &Path, allowed: u32) -> Result<(), OpenError> {
 
 /// Makes renames and new names in a folder survive a power cut.
 pub(crate) fn sync_dir(dir: &Path) -> Result<(), OpenError> {
-    // Windows has no such call on folders; NTFS journals its names
-    #[cfg(unix)]
-    File::open(dir).and_then(|dir| dir.sync_all()).map_err(OpenError::io(dir))?;
-    #[cfg(not(unix))]
-    let _ = dir;
-    Ok(())
+    disk::sync_folder(dir).map_err(OpenError::io(dir))
 }
 
 pub(crate) fn sync_file(path: &Path) -> Result<(), OpenError> {
-    OpenOptions::new().write(true).open(path).and_then(|file| file.sync_all()).map_err(OpenError::io(path))
+    disk::sync_file(path).map_err(OpenError::io(path))
 }
 
 /// Moves a finished file to its name, durably.
 pub(crate) fn put_in_place(from: &Path, to: &Path, dir: &Path) -> Result<(), OpenError> {
     sync_file(from)?;
-    fs::rename(from, to).map_err(OpenError::io(to))?;
+    disk::rename(from, to).map_err(OpenError::io(to))?;
     sync_dir(dir)
 }
 

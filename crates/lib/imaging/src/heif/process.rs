@@ -39,6 +39,7 @@ pub(super) fn run(command: &mut Command, folder: &Path, unable: &[&str]) -> Resu
     #[cfg(windows)]
     std::os::windows::process::CommandExt::creation_flags(command, 0x0800_0000);
     let mut child = command.spawn().map_err(system)?;
+    subprocess::end_with_parent(child.id());
     let deadline = Instant::now() + TIME_MAX;
     let status = loop {
         match child.try_wait() {

@@ -25,7 +25,7 @@ pub(super) fn is_line_of(list: &str, domain: &str) -> bool {
         let middle = low + (high - low) / 2;
         let start = list.iter().take(middle).rposition(|byte| *byte == b'\n').map_or(0, |found| found + 1);
         let line = list.get(start..).and_then(|rest| rest.split(|byte| *byte == b'\n').next()).unwrap_or_default();
-        match line.cmp(domain.as_bytes()) {
+        match line.strip_suffix(b"\r").unwrap_or(line).cmp(domain.as_bytes()) {
             std::cmp::Ordering::Equal => return true,
             std::cmp::Ordering::Less => low = start + line.len() + 1,
             std::cmp::Ordering::Greater => high = start,
@@ -58,6 +58,13 @@ mod tests {
         for no in ["", "\n", "aa", "jpg", "COM", "com\nnet", "zzzzz", "php"] {
             assert!(!is_tld(no), "{no:?}");
         }
+    }
+
+    #[test]
+    fn a_list_with_crlf_reads_the_same() {
+        let crlf: String = LIST.lines().flat_map(|line| [line, "\r\n"]).collect();
+        assert!(LIST.lines().all(|line| is_line_of(&crlf, line)));
+        assert!(!is_line_of(&crlf, "com\r") && !is_line_of(&crlf, "jpg"));
     }
 
     #[test]

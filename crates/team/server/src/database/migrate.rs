@@ -5,7 +5,7 @@ use std::path::Path;
 
 use jiff::Timestamp;
 use sqlx::migrate::{Migrate, MigrateError, MigrationType, Migrator};
-use sqlx::{PgPool, SqlSafeStr, SqlitePool};
+use sqlx::{AssertSqlSafe, PgPool, SqlSafeStr, SqlitePool};
 
 use super::{BACKUPS, DatabaseError};
 
@@ -32,15 +32,18 @@ pub const OWN_MIGRATIONS: &[Migration] = &[Migration {
     postgres: include_str!("../../migrations/postgres/0001_people.sql"),
 }];
 
-fn migrator(migrations: &[Migration], sql: impl Fn(&Migration) -> &'static str) -> Migrator {
+/// A step's version and checksum, as the database has them.
+type Done = (i64, Vec<u8>);
+
+/// A checksum covers line endings. Steps run with LF, and one that an older build from a CRLF checkout has `done` still counts.
+fn migrator(migrations: &[Migration], sql: impl Fn(&Migration) -> &'static str, done: &[Done]) -> Migrator {
     let steps = migrations.iter().map(|step| {
-        sqlx::migrate::Migration::new(
-            step.version,
-            step.name.into(),
-            MigrationType::Simple,
-            sql(step).into_sql_str(),
-            false,
-        )
+        let with = |ending| {
+            let text = AssertSqlSafe(sql(step).replace("\r\n", "\n").replace('\n', ending)).into_sql_str();
+            sqlx::migrate::Migration::new(step.version, step.name.into(), MigrationType::Simple, text, false)
+        };
+        let crlf = with("\r\n");
+        if done.contains(&(step.version, crlf.checksum.to_vec())) { crlf } else { with("\n") }
     });
     Migrator::with_migrations(steps.collect())
 }
@@ -69,18 +72,13 @@ pub(super) async fn sqlite(
     if (number(), number(), number()) < SQLITE {
         return Err(DatabaseError::OldSqlite(version));
     }
-    let migrator = migrator(migrations, |step| step.sqlite);
     let known = newest(migrations);
-    let mut applied = {
-        let mut connection = writer.acquire().await?;
-        let table = &migrator.table_name;
-        connection.ensure_migrations_table(table).await.map_err(|error| failed(error, known))?;
-        connection.list_applied_migrations(table).await.map_err(|error| failed(error, known))?
-    };
-    applied.retain(|step| !migrations.iter().any(|known| known.version == step.version));
-    if let Some(unknown) = applied.first() {
-        return Err(DatabaseError::Newer { found: unknown.version, known });
+    writer.acquire().await?.ensure_migrations_table("_sqlx_migrations").await.map_err(|error| failed(error, known))?;
+    let done: Vec<Done> = sqlx::query_as(DONE).fetch_all(writer).await?;
+    if let Some(&(found, _)) = done.iter().find(|(version, _)| migrations.iter().all(|step| step.version != *version)) {
+        return Err(DatabaseError::Newer { found, known });
     }
+    let migrator = migrator(migrations, |step| step.sqlite, &done);
     // each step by itself, so that there is a copy from right before it
     for step in migrations {
         let one = {
@@ -120,7 +118,7 @@ pub(crate) async fn back_up(
         drop(fs::remove_file(format!("{}-journal", path.display())));
         return Err(error.into());
     }
-    fs::File::open(&path).and_then(|file| file.sync_all()).map_err(wrong)?;
+    disk::sync_file(&path).map_err(wrong)?;
     let mut copies: Vec<_> = fs::read_dir(&backups)
         .map_err(wrong)?
         .filter_map(Result::ok)
@@ -138,29 +136,30 @@ pub(crate) async fn back_up(
 
 /// sqlx takes an advisory lock around all of it and refuses what it does not know.
 pub(super) async fn postgres(pool: &PgPool, migrations: &[Migration]) -> Result<(), DatabaseError> {
-    let known = newest(migrations);
-    migrator(migrations, |step| step.postgres).run(pool).await.map_err(|error| failed(error, known))
+    let (known, done) = (newest(migrations), done_on_postgres(pool).await?);
+    migrator(migrations, |step| step.postgres, &done).run(pool).await.map_err(|error| failed(error, known))
+}
+
+async fn done_on_postgres(pool: &PgPool) -> Result<Vec<Done>, DatabaseError> {
+    let there: bool = sqlx::query_scalar("SELECT to_regclass('_sqlx_migrations') IS NOT NULL").fetch_one(pool).await?;
+    Ok(if there { sqlx::query_as(DONE).fetch_all(pool).await? } else { Vec::new() })
 }
 
 /// Whether exactly these steps were done, for a role that may not do any.
 pub(super) async fn postgres_is_current(pool: &PgPool, migrations: &[Migration]) -> Result<(), DatabaseError> {
-    let there: bool = sqlx::query_scalar("SELECT to_regclass('_sqlx_migrations') IS NOT NULL").fetch_one(pool).await?;
-    if !there {
-        return Err(DatabaseError::Older);
-    }
-    let done: Vec<(i64, Vec<u8>)> = sqlx::query_as(DONE).fetch_all(pool).await?;
-    is_current(&done, migrations, &migrator(migrations, |step| step.postgres))
+    let done = done_on_postgres(pool).await?;
+    is_current(&done, migrations, &migrator(migrations, |step| step.postgres, &done))
 }
 
 /// The same beside a server that has this file open.
 pub(super) async fn sqlite_is_current(pool: &SqlitePool, migrations: &[Migration]) -> Result<(), DatabaseError> {
-    let done: Vec<(i64, Vec<u8>)> = sqlx::query_as(DONE).fetch_all(pool).await?;
-    is_current(&done, migrations, &migrator(migrations, |step| step.sqlite))
+    let done: Vec<Done> = sqlx::query_as(DONE).fetch_all(pool).await?;
+    is_current(&done, migrations, &migrator(migrations, |step| step.sqlite, &done))
 }
 
 const DONE: &str = "SELECT version, checksum FROM _sqlx_migrations WHERE success ORDER BY version";
 
-fn is_current(done: &[(i64, Vec<u8>)], migrations: &[Migration], migrator: &Migrator) -> Result<(), DatabaseError> {
+fn is_current(done: &[Done], migrations: &[Migration], migrator: &Migrator) -> Result<(), DatabaseError> {
     for (version, checksum) in done {
         match migrator.iter().find(|step| step.version == *version) {
             None => return Err(DatabaseError::Newer { found: *version, known: newest(migrations) }),

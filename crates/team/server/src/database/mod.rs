@@ -183,6 +183,9 @@ fn sqlite(folder: &Path) -> SqliteConnectOptions {
         .journal_mode(SqliteJournalMode::Wal)
         // with NORMAL an acknowledged sign-out can come back after a power cut
         .synchronous(SqliteSynchronous::Full)
+        // macOS leaves a commit in the drive's cache otherwise
+        .pragma("fullfsync", "1")
+        .pragma("checkpoint_fullfsync", "1")
         .foreign_keys(true)
         .busy_timeout(PATIENCE)
         // statements carry what people typed

@@ -36,7 +36,9 @@ async fn it_is_set_up_not_to_lose_or_mix_anything() {
     let database = open(folder.path(), OWN_MIGRATIONS).await.unwrap();
     assert_eq!(text(&database, "PRAGMA journal_mode").await, "wal");
     assert_eq!(number(&database, "PRAGMA synchronous").await, 2, "FULL");
-    assert_eq!(number(&database, "PRAGMA foreign_keys").await, 1);
+    for pragma in ["PRAGMA foreign_keys", "PRAGMA fullfsync", "PRAGMA checkpoint_fullfsync"] {
+        assert_eq!(number(&database, pragma).await, 1, "{pragma}");
+    }
     let mut tx = database.read().await.unwrap();
     let written = on!(&mut tx, c => sqlx::query("DELETE FROM person").execute(c).await.map(drop));
     assert!(written.is_err(), "what only reads cannot write");
@@ -84,6 +86,26 @@ async fn a_newer_or_changed_schema_is_left_untouched() {
     let refused = open(folder.path(), &changed).await.unwrap_err();
     assert!(matches!(refused, DatabaseError::Changed(2)), "{refused}");
     assert_eq!(std::fs::read(folder.path().join(FILE)).unwrap(), before);
+}
+
+#[tokio::test]
+async fn line_endings_do_not_change_a_step() {
+    let steps = |sqlite| [TWO[0], Migration { sqlite, ..TWO[1] }];
+    let (lf, crlf) = ("CREATE TABLE more (\nid INTEGER);\n", "CREATE TABLE more (\r\nid INTEGER);\r\n");
+    let folder = tempfile::tempdir().unwrap();
+    open(folder.path(), &steps(crlf)).await.unwrap().close().await;
+    let database = open(folder.path(), &steps(lf)).await.unwrap();
+
+    // what a released server stored if it was built from a checkout with CRLF
+    let Database::Sqlite { writer, .. } = &database else { panic!("SQLite") };
+    let checksum = <sha2::Sha384 as sha2::Digest>::digest(crlf).to_vec();
+    let store = sqlx::query("UPDATE _sqlx_migrations SET checksum = $1 WHERE version = 2");
+    store.bind(checksum).execute(writer).await.unwrap();
+    migrate::sqlite_is_current(writer, &steps(lf)).await.unwrap();
+    database.close().await;
+    open(folder.path(), &steps(lf)).await.unwrap().close().await;
+    let refused = open(folder.path(), &steps("CREATE TABLE more (\nid TEXT);\n")).await.unwrap_err();
+    assert!(matches!(refused, DatabaseError::Changed(2)), "{refused}");
 }
 
 #[tokio::test]

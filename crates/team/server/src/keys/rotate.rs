@@ -60,7 +60,7 @@ fn write(keys: &Keys, roots: &[Arc<Root>]) -> anyhow::Result<()> {
             writeln!(file, "{}", Zeroizing::new(random::base64url(root.bytes.as_slice())).as_str())?;
         }
         file.sync_all()?;
-        fs::rename(&next, &path)?;
+        disk::rename(&next, &path)?;
         super::sync_folder(&path)
     };
     replace().with_context(|| format!("the key file {} cannot be written", keys.path.display()))?;

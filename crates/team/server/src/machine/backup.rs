@@ -69,7 +69,7 @@ pub(super) async fn restore(config: &Config, request: Value) -> anyhow::Result<(
     })?;
     for file in files {
         let file = file?;
-        fs::rename(file.path(), config.data.join(file.file_name()))?;
+        disk::rename(file.path(), config.data.join(file.file_name()))?;
     }
     fs::remove_dir(unpacked)?;
     eprintln!("The machine is restored in {folder}. Start it. It sends nothing until you confirm the restore.");
