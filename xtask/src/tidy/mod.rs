@@ -9,6 +9,7 @@ mod dependencies;
 mod features;
 mod files;
 mod layout;
+mod line_endings;
 mod messages;
 mod migrations;
 mod names;
@@ -35,6 +36,7 @@ pub fn run() -> Result<()> {
     report("who depends on whom", dependencies::check(&graph));
     report("one set of features", features::check()?);
     report("security settings", configuration::check(&tracked, &graph));
+    report("line endings", line_endings::check()?);
     report("file sizes", sizes::too_long(&tracked));
     report("names of types", names::check(&tracked));
     report("banned calls", calls::check(&tracked));
