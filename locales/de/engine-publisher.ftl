@@ -57,6 +57,7 @@ reason-not-shown = Das Netzwerk zeigt den Beitrag nicht an.
 reason-changed = Text, Zeit oder Konten wurden nach der Freigabe geändert.
 reason-not-approved = Nicht alle, die zustimmen müssen, hatten zugestimmt.
 reason-disconnected = Das Konto ist getrennt.
+awake-reason = Ein Beitrag ist geplant oder wird gesendet
 reason-not-running = Sendoff war beendet oder pausiert, oder der Computer war im Ruhezustand.
 reason-breaks-rules = Der Beitrag verstößt gegen eine Regel des Netzwerks: { $detail }
 reason-media-missing = Ein Bild des Beitrags fehlt auf diesem Computer.

@@ -72,6 +72,7 @@ reason-not-shown = The network does not show the post.
 reason-changed = The text, time or accounts changed after sign-off.
 reason-not-approved = The post did not have all the required approvals.
 reason-disconnected = The account is disconnected.
+awake-reason = A post is scheduled or being sent
 reason-not-running = Sendoff was closed or paused, or the computer was asleep.
 # $detail (String)
 reason-breaks-rules = The post does not meet the network's requirements: { $detail }

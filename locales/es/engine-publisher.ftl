@@ -53,6 +53,7 @@ reason-not-shown = La red no muestra la publicación.
 reason-changed = El texto, la hora o las cuentas cambiaron tras la validación.
 reason-not-approved = La publicación no tenía todas las aprobaciones necesarias.
 reason-disconnected = La cuenta está desconectada.
+awake-reason = Hay una publicación programada o en envío
 reason-not-running = Sendoff estaba cerrado o en pausa, o el dispositivo estaba suspendido.
 reason-breaks-rules = La publicación no cumple los requisitos de la red: { $detail }
 reason-media-missing = Falta en este dispositivo una imagen de la publicación.

@@ -52,6 +52,7 @@ reason-not-shown = Le réseau n’affiche pas le post.
 reason-changed = Le texte, l’horaire ou les comptes ont changé après la validation.
 reason-not-approved = Le post n’avait pas toutes les approbations requises.
 reason-disconnected = Le compte est déconnecté.
+awake-reason = Un post est programmé ou en cours d’envoi
 reason-not-running = Sendoff était fermé ou en pause, ou l’ordinateur était en veille.
 reason-breaks-rules = Le post ne respecte pas les exigences du réseau : { $detail }
 reason-media-missing = Une image du post est absente de cet ordinateur.

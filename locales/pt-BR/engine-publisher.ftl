@@ -52,6 +52,7 @@ reason-not-shown = A rede não mostra o post.
 reason-changed = O texto, o horário ou as contas mudaram após a liberação.
 reason-not-approved = O post não tinha todas as aprovações necessárias.
 reason-disconnected = A conta está desconectada.
+awake-reason = Há um post agendado ou sendo enviado
 reason-not-running = O Sendoff estava fechado ou pausado, ou o computador estava em repouso.
 reason-breaks-rules = O post não atende aos requisitos da rede: { $detail }
 reason-media-missing = Uma das imagens do post não está neste computador.

@@ -87,6 +87,9 @@ mod sign_ins;
 mod slow_line;
 mod snippets;
 mod sso;
+#[cfg(unix)]
+mod stack;
+mod stay_awake;
 mod sweep;
 mod take_back;
 mod team_server;

@@ -43,6 +43,10 @@ impl Laptop {
         self.running.as_ref().expect("it runs")
     }
 
+    pub fn ground(&self) -> &Ground {
+        &self.ground
+    }
+
     pub fn ask(&self, command: &str, body: Value) -> Value {
         self.call(command, body).unwrap_or_else(|failure| panic!("{}: {command}: {failure:?}", self.name))
     }

@@ -81,6 +81,8 @@ mod snippets;
 mod sorting;
 mod sso_and_privacy;
 mod started_again;
+#[cfg(target_os = "linux")]
+mod stay_awake;
 mod switcher;
 mod system_input;
 mod teams;

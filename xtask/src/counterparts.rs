@@ -97,6 +97,11 @@ pub fn install_app_view() -> Result<PathBuf> {
     Ok(home)
 }
 
+/// For the full suite: a stand-in for logind.
+pub fn install_dbusmock() -> Result<()> {
+    crate::debian::ensure(&["python3-dbusmock"])
+}
+
 /// For the full suite. The package is only unpacked, because installing it would start a web server.
 pub fn install_wordpress() -> Result<()> {
     if !crate::process::on_path("dpkg-deb") {

@@ -68,6 +68,8 @@ impl Session {
         private(&runtime)?;
         session.variables.push(("XDG_RUNTIME_DIR", runtime.into()));
         session.variables.extend([("NO_AT_BRIDGE", "1".into()), ("GDK_BACKEND", "x11".into())]);
+        // a scheduled post would keep the real computer awake
+        session.variables.push(("DBUS_SYSTEM_BUS_ADDRESS", "unix:path=/nonexistent/bus".into()));
         if succeeds(Command::new("sh").args(["-c", "[ \"$(id -u)\" = 0 ]"])) {
             // WebKitGTK's sandbox refuses to start as root, which is what containers run as
             session.variables.push(("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1".into()));

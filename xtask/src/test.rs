@@ -144,6 +144,7 @@ pub fn run(args: &Args) -> Result<()> {
     if args.full {
         variables.push(("SENDOFF_FULL_SUITE", "1".into()));
         if with_servers {
+            counterparts::install_dbusmock()?;
             counterparts::install_wordpress()?;
             counterparts::install_ghost()?;
             counterparts::install_synapse()?;

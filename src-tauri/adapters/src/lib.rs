@@ -16,6 +16,7 @@ mod notifier;
 mod opener;
 mod place;
 mod ports;
+mod power;
 mod programs;
 
 #[cfg(all(unix, not(target_os = "macos")))]

@@ -2,7 +2,7 @@ use std::env::consts::EXE_SUFFIX;
 use std::ffi::OsString;
 use std::path::PathBuf;
 
-use engine::ports::Programs;
+use engine::ports::{Power, Programs};
 
 /// Folders in which people's package managers put programs, and which a program that was started by a click does not have on its
 /// path.
@@ -32,6 +32,10 @@ impl SystemPrograms {
 impl Programs for SystemPrograms {
     fn find(&self, name: &str) -> Option<PathBuf> {
         let folders = std::env::split_paths(&self.path).chain(ELSEWHERE.iter().map(PathBuf::from));
+        #[cfg(windows)]
+        let folders = folders.chain(crate::os::path::stored().into_iter().flat_map(|path| {
+            std::env::split_paths(&expand(&path, |name| std::env::var(name).ok())).collect::<Vec<_>>()
+        }));
         // what lies in the folder that this process happens to be in is nobody's choice
         let absolute = folders.filter(|folder| folder.is_absolute());
         let bundled = self.bundled.iter().map(|folder| folder.join(format!("sendoff-{name}{EXE_SUFFIX}")));
@@ -53,6 +57,23 @@ impl Programs for SystemPrograms {
     fn memory_bytes(&self) -> Option<u64> {
         crate::os::memory_bytes()
     }
+
+    fn power(&self) -> Option<&dyn Power> {
+        Some(&crate::power::SystemPower)
+    }
+}
+
+/// Replaces each `%NAME%` that `variable` knows, and keeps the rest, as Windows does.
+#[cfg(any(windows, test))]
+fn expand(text: &str, variable: impl Fn(&str) -> Option<String>) -> String {
+    let (mut expanded, mut rest) = (String::new(), text);
+    while let Some((before, after)) = rest.split_once('%') {
+        let known = after.split_once('%').and_then(|(name, after)| Some((variable(name)?, after)));
+        let (value, after) = known.unwrap_or_else(|| ("%".to_owned(), after));
+        expanded.extend([before, &value]);
+        rest = after;
+    }
+    expanded + rest
 }
 
 #[cfg(test)]
@@ -68,6 +89,15 @@ mod tests {
         assert_eq!(SystemPrograms { path, bundled: None }.find("ffmpeg-of-the-test"), Some(program));
         let path = std::env::join_paths([std::path::Path::new("."), folder.path()]).unwrap();
         assert_eq!(SystemPrograms { path, bundled: None }.find("Cargo.toml"), None, "not where the test runs");
+    }
+
+    #[test]
+    fn variables_in_a_stored_path_are_expanded() {
+        let expanded = |text| expand(text, |name| (name == "HOME").then(|| "C:/Åda %HOME%".to_owned()));
+        assert_eq!(expanded("%HOME%/bin;D:/100%;%HOME%"), "C:/Åda %HOME%/bin;D:/100%;C:/Åda %HOME%");
+        for unchanged in ["", "%", "%%", "%HOME", "%OTHER%/bin", "C:/bin"] {
+            assert_eq!(expanded(unchanged), unchanged);
+        }
     }
 
     #[test]

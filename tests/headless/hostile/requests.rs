@@ -343,6 +343,8 @@ impl Scene {
             ("get_program", json!({})),
             ("name_person", json!({ "name": "Ada" })),
             ("change_settings", json!({ "settings": settings })),
+            ("get_stay_awake", json!({})),
+            ("set_stay_awake", json!({ "hours": 8 })),
             ("finish_welcome", json!({})),
             ("open_sample", json!({ "kind": "stress" })),
             ("leave_sample", json!({ "delete": false })),

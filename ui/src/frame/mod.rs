@@ -24,6 +24,7 @@ mod shortcuts;
 mod sidebar;
 pub mod simple_view;
 mod state_line;
+mod stay_awake;
 mod switcher;
 mod sync_chip;
 pub mod team;

@@ -6,6 +6,7 @@ use super::navigation::use_workspace;
 use super::persona_switcher::PersonaSwitcher;
 use super::simple_view::{ASK, Listed, use_list_in_sidebar, use_simple_view};
 use super::state_line::StateLine;
+use super::stay_awake::StayAwakeLine;
 use super::switcher::Switcher;
 use super::sync_chip::SyncChip;
 use super::team::use_to_approve;
@@ -103,6 +104,7 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
             <div class="side-foot">{ list(Place::Footer) }</div>
             <SyncChip />
             <StateLine />
+            <StayAwakeLine />
         </nav>
     }
 }

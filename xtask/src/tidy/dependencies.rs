@@ -159,7 +159,7 @@ const RULES: &[Rule] = &[
     },
     Rule {
         package: "adapters",
-        ours: &["domain", "engine", "networks", "remote", "egress", "assistant", "disk", "subprocess"],
+        ours: &["domain", "engine", "networks", "remote", "egress", "assistant", "subprocess"],
         never: STORAGE,
         never_below: &["tauri"],
     },

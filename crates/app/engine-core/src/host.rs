@@ -66,6 +66,7 @@ const SYNC: Job = ("sync", |host, engine| Box::pin(teams::keep(host, engine)));
 /// These run once for all workspaces, in a process that keeps running.
 const PROGRAM_JOBS: &[Job] = &[
     ("vault_reminder", |host, _| Box::pin(publisher::watch_vault(host.clone()))),
+    ("stay_awake", |host, _| Box::pin(crate::stay_awake::keep(host))),
     ("organisations", |host, _| Box::pin(host.follow_list())),
     ("organisations", |host, _| Box::pin(host.follow_servers())),
     ("organisations", |host, _| Box::pin(crate::machine::settings::keep_sharing(host))),

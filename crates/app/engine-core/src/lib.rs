@@ -51,6 +51,7 @@ pub mod sessions;
 pub mod settings;
 mod sorting;
 mod sso;
+mod stay_awake;
 #[cfg(feature = "failpoints")]
 mod stop;
 pub mod teams;

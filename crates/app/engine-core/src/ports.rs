@@ -309,6 +309,24 @@ pub trait Programs: Send + Sync + fmt::Debug {
     fn memory_bytes(&self) -> Option<u64> {
         None
     }
+
+    /// The system's power management. `None` if this port never keeps the computer awake.
+    fn power(&self) -> Option<&dyn Power> {
+        None
+    }
+}
+
+/// Keeps the computer awake until it is dropped. Dropping it never blocks.
+pub type AwakeHold = Box<dyn Send + Sync>;
+
+#[async_trait]
+pub trait Power: Send + Sync + fmt::Debug {
+    /// Asks the system not to sleep when it is idle. The screen may still turn off and lock. The system may show `reason` to the
+    /// user. This may never finish; a hold that is granted after the future was dropped is released.
+    ///
+    /// # Errors
+    /// The system's reason, for the log.
+    async fn stay_awake(&self, reason: &str) -> Result<AwakeHold, String>;
 }
 
 /// The ports of one program.

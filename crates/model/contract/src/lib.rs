@@ -83,6 +83,7 @@ pub mod services;
 pub mod short_links;
 pub mod snippets;
 pub mod sso;
+pub mod stay_awake;
 mod table;
 pub mod teams;
 pub mod transfers;

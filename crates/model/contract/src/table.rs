@@ -12,6 +12,8 @@ macro_rules! commands {
             proxy::GetProxy => proxy::ProxyStatus, "get_proxy", Reads[Program, Vault];
             proxy::SetProxy => proxy::ProxyStatus, "set_proxy", Writes[Program];
             proxy::CheckProxy => proxy::ProxyCheck, "check_proxy", Writes[];
+            stay_awake::GetStayAwake => stay_awake::StayAwake, "get_stay_awake", Reads[Program];
+            stay_awake::SetStayAwake => (), "set_stay_awake", Writes[Program];
             program::FinishWelcome => (), "finish_welcome", Writes[Program];
             program::OpenSample => (), "open_sample", Writes[Everything];
             program::LeaveSample => (), "leave_sample", Writes[Everything];

@@ -3,6 +3,7 @@
 pub(crate) mod keyring;
 pub(crate) mod links;
 pub(crate) mod notice;
+pub(crate) mod power;
 pub(crate) mod proxy;
 
 use std::time::Duration;

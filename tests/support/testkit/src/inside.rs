@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex};
 
 use adapters::{SystemEntropy, SystemNetworks, SystemPrograms};
 use contract::Event;
-use engine::ports::{Keyring, KeyringError, Notice, Notifier, Opener, Place, Ports, Programs};
+use engine::ports::{Keyring, KeyringError, Notice, Notifier, Opener, Place, Ports, Power, Programs};
 use engine::{Host, Options};
 use serde_json::Value;
 use zeroize::Zeroizing;
@@ -125,6 +125,8 @@ pub struct PaperPrograms {
     pub none: std::sync::atomic::AtomicBool,
     /// The memory in bytes; 0 for this machine's.
     pub memory: std::sync::atomic::AtomicU64,
+    /// Set it before the program starts. Without it, nothing asks to stay awake.
+    pub power: std::sync::OnceLock<Arc<dyn Power>>,
 }
 
 impl Programs for PaperPrograms {
@@ -145,6 +147,10 @@ impl Programs for PaperPrograms {
     fn memory_bytes(&self) -> Option<u64> {
         let told = self.memory.load(std::sync::atomic::Ordering::Relaxed);
         if told == 0 { SystemPrograms::from_environment().memory_bytes() } else { Some(told) }
+    }
+
+    fn power(&self) -> Option<&dyn Power> {
+        self.power.get().map(|power| &**power)
     }
 }
 

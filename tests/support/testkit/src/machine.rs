@@ -68,6 +68,7 @@ impl Machine {
     fn command(&self, arguments: &[&str]) -> Command {
         let mut command = Command::new(programs::server());
         command.arg("machine").args(arguments).arg("--data").arg(self.folder.path());
+        command.env("DBUS_SYSTEM_BUS_ADDRESS", "unix:path=/nonexistent/bus");
         command.env("PATH", programs::sendoff().parent().expect("a folder"));
         command
     }

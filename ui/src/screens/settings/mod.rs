@@ -9,6 +9,7 @@ mod language;
 mod person;
 mod publishing;
 mod servers;
+mod stay_awake;
 mod updates;
 
 use contract::program::Settings;

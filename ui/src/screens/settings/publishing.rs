@@ -4,6 +4,7 @@ use ui_state::screens::settings::publishing::graces;
 use yew::prelude::*;
 
 use super::PartProps;
+use super::stay_awake::StayAwakeSetting;
 use crate::components::{Select, Switch};
 use crate::frame::context::{use_frame, use_program};
 use crate::state::browser::is_in_browser;
@@ -50,6 +51,7 @@ pub fn PublishingSection(props: &PartProps) -> Html {
             if !is_in_browser() {
                 <div class="setting"><Switch id="start-at-login" label={words.start_at_login()} hint={words.start_at_login_hint()} on={settings.start_at_login} onchange={on_login} disabled={program.sample} /></div>
             }
+            <StayAwakeSetting />
             <div class="setting across">
                 <div class="grow">
                     <label for="grace" class="label">{ words.grace() }</label>

@@ -20,6 +20,7 @@ fn describe(job: &str, t: &Texts) -> (&'static str, Posts) {
     match job {
         "publisher" => (t.today.job_publishing(), Posts::Stopped),
         "remote_scheduling" => (t.today.job_remote_scheduling(), Posts::AtRisk),
+        "stay_awake" => (t.stay_awake.title(), Posts::AtRisk),
         "recurring_posts" => (t.series.title(), Posts::AtRisk),
         "automations" => (t.automations.title(), Posts::AtRisk),
         "sync" | "organisations" | "other_processes" | "machine_move" => (t.today.job_sync(), Posts::AtRisk),

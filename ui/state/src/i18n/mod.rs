@@ -105,6 +105,7 @@ locale::texts! {
     sso,
     start_error,
     states,
+    stay_awake,
     switcher,
     team,
     text_models,

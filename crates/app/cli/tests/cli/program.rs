@@ -13,6 +13,7 @@ fn sendoff(profile: &Path) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_sendoff"));
     command.arg("--profile").arg(profile);
     command.env("DBUS_SESSION_BUS_ADDRESS", "unix:path=/nonexistent/bus");
+    command.env("DBUS_SYSTEM_BUS_ADDRESS", "unix:path=/nonexistent/bus");
     for name in ["SENDOFF_PASSPHRASE", "SENDOFF_LOG", "DISPLAY"] {
         command.env_remove(name);
     }

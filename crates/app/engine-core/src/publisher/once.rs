@@ -37,7 +37,7 @@ impl Host {
             while can_go_out(&engine, post).await? && clock.uptime().saturating_sub(began) < OTHER_PROCESS {
                 let lock = FileLock::try_take(&engine.folder.join(locks::PUBLISHER));
                 if let Some(_held) = lock.map_err(|error| storage_io(&error))? {
-                    publish_here(&engine, post).await?;
+                    crate::stay_awake::during(&engine, Box::pin(publish_here(&engine, post))).await?;
                     break;
                 }
                 clock.sleep(POLL).await;

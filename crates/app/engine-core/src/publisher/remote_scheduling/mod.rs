@@ -28,6 +28,14 @@ pub(crate) use watch::{keep_following, keep_placing, keep_warning};
 pub(crate) struct Locks {
     placing: tokio::sync::Mutex<()>,
     following: tokio::sync::Mutex<()>,
+    /// Held while a post and its files are on their way to a scheduler.
+    uploading: tokio::sync::Mutex<()>,
+}
+
+impl Locks {
+    pub(crate) fn is_uploading(&self) -> bool {
+        self.uploading.try_lock().is_err()
+    }
 }
 
 /// The name of the account's remote scheduler, if it has one.

@@ -74,6 +74,7 @@ async fn place(survey: &Survey<'_>, one: &Delivery) -> Result<(), Retry> {
     }
     let credential = credential(engine, &one.account).await?;
     let result = async {
+        let _uploading = engine.remote_locks.uploading.lock().await;
         let (request, files) = prepare(engine, one, &credential, &key).await?;
         // the upload may have taken minutes
         if !is_running(engine) || survey.obstacle(one).await?.is_some() {
