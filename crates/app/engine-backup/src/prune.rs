@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use contract::ApiError;
 use contract::backup::BackupPlan;
+use domain::job::DAY_S;
 use jiff::Timestamp;
 
 use super::repository::{COPY, Repository, SnapshotId};
 
-const DAY_S: i64 = 24 * 60 * 60;
 /// However old they are, or seem under a wrong clock.
 const ALWAYS_KEPT: usize = 3;
 

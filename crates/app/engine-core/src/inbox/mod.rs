@@ -18,12 +18,11 @@ mod vectors;
 mod view;
 
 use contract::{ApiError, Code};
+use domain::job::DAY_S;
 
 pub use self::accounts::sources;
 pub(crate) use self::background::{keep, keep_shared, notice_others};
 pub(crate) use self::sync::{CURSOR, SYNC_LOCK, share, share_after_erasure, share_quietly};
-
-const DAY_S: i64 = 24 * 60 * 60;
 
 pub(crate) fn invalid(field: &str, message: impl Into<String>) -> ApiError {
     ApiError { path: Some(field.to_owned()), ..ApiError::new(Code::BadRequest, message) }

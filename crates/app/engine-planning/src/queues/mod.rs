@@ -8,7 +8,7 @@ use contract::queues::{
 };
 use contract::{ApiError, BadInput};
 use domain::id::{AccountId, PersonaId, QueueId};
-use domain::job::plus;
+use domain::job::{DAY_S, plus};
 use domain::mutation::{PostsChange, When};
 use domain::post::Post;
 use domain::queue::Queue;
@@ -27,7 +27,6 @@ use crate::posts::reading::PLANNED;
 const LEAD_S: i64 = 5 * 60;
 /// How far ahead a free time is looked for, in steps that grow: the next one is nearly always within the first.
 const LOOK_DAYS: [i64; 3] = [14, 90, 366];
-const DAY_S: i64 = 24 * 60 * 60;
 
 #[handler]
 async fn list_queues(call: &Call, _: ListQueues) -> Result<Vec<Queue>, ApiError> {

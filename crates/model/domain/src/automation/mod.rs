@@ -17,7 +17,8 @@ pub use records::{
 };
 pub use why::Why;
 
-pub const DAY_S: i64 = 24 * 60 * 60;
+pub use crate::job::DAY_S;
+
 /// A rule schedules a post at least this far ahead, so that it can be stopped.
 pub const NOTICE_S: i64 = 60 * 60;
 /// The least distance between two posts that rules schedule for one account.

@@ -474,6 +474,9 @@ pub fn back_off_s(failures: u32) -> i64 {
     1_i64.checked_shl(failures.clamp(1, 9)).unwrap_or(300).min(300)
 }
 
+/// 24 hours in seconds. A calendar day can be shorter or longer.
+pub const DAY_S: i64 = 24 * 60 * 60;
+
 /// `at` moved by whole seconds; at the edge of representable time it stays where it is.
 pub fn plus(at: Timestamp, seconds: i64) -> Timestamp {
     at.checked_add(SignedDuration::from_secs(seconds)).unwrap_or(at)

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use domain::job::{Claims, Lookup, Outcome, Remote, plus};
+use domain::job::{Claims, DAY_S, Lookup, Outcome, Remote, plus};
 use domain::network::Network;
 use domain::network::options::Options;
 use domain::service::{LaterParts, Service};
@@ -20,8 +20,6 @@ use crate::inspection::{Inspection, Permissions, Quota, Unit};
 use crate::platform::{option, refuse, remote};
 use crate::reader::{AccountReading, Ask, Page, Read, Reader, Terms, unexpected};
 use crate::scheduler::{Cancellation, RemoteScheduler, ScheduledPost, ScheduledStatus};
-
-const DAY_S: i64 = 24 * 60 * 60;
 
 #[derive(Debug)]
 pub(super) struct ServiceAdapter {

@@ -20,7 +20,7 @@ use domain::document::campaign::Campaign;
 use domain::document::planned_draft::{PictureKind, Proposal};
 use domain::document::website::Website;
 use domain::id::{AccountId, MediaId, PersonaId};
-use domain::job::plus;
+use domain::job::{DAY_S, plus};
 use domain::network::options::{self, OptionProblem};
 use domain::post::{Content, Draft, Post, Target};
 use domain::text::Rule;
@@ -38,7 +38,6 @@ use super::model::Model;
 use super::writer::{Writer, Written};
 use super::{State, bad_request};
 
-const DAY_S: i64 = 24 * 60 * 60;
 /// A topic or a photo is used again only after this long.
 const REST_S: i64 = 21 * DAY_S;
 /// How far back the plan remembers what it proposed.
