@@ -34,7 +34,9 @@
   const send = (path, payload, secret) => {
     const body = JSON.stringify(payload)
     const keepalive = isLeaving && new Blob([body]).size < KEEPALIVE_MAX
-    return fetch(path, { method: 'POST', headers: { authorization: `Bearer ${secret}` }, body, keepalive, credentials: 'omit' })
+    const headers = { authorization: `Bearer ${secret}` }
+    // under the page's `no-referrer`, a browser may send `Origin: null`
+    return fetch(path, { method: 'POST', headers, body, keepalive, credentials: 'omit', referrerPolicy: 'same-origin' })
   }
 
   /**
