@@ -57,6 +57,7 @@ mod mcp;
 mod mentions;
 mod metrics;
 mod minute;
+mod office_proxy;
 mod on_windows;
 mod organisation_apps;
 mod personas;

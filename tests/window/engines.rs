@@ -24,6 +24,7 @@ const NATIVE: &[&str] = &[
     "x::",
     // the shell's own work, and the web view's storage
     "kept::",
+    "office_proxy::the_updater_",
     "remote_scheduling::",
     "shut_in::",
     "unloading::",

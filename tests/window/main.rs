@@ -59,6 +59,7 @@ mod listening;
 mod machine;
 mod mentions;
 mod navigation;
+mod office_proxy;
 mod onboarding;
 mod options;
 mod organisation_apps;

@@ -32,6 +32,7 @@ pub const TEST: &[&str] = &[
     "libheif-examples",
     "make",
     "minisign",
+    "openssl",
     "php-codesniffer",
     "poppler-utils",
     "postgresql",

@@ -307,6 +307,8 @@ impl Egress {
         Target::check(url, &policy)?;
         let proxied =
             proxy.as_ref().map(|_| Proxied::check(&policy, &target, pinned.as_ref(), &answers)).transpose()?;
+        // a proxy may close a plain connection after each answer without saying so, as tinyproxy does
+        let pooled = pooled && (proxy.is_none() || target.scheme == Scheme::Https);
         let key = ClientKey { target: target.clone(), exceptions, pooled, proxy, pinned };
         if let Some(client) = state.clients.get(&key) {
             return Ok(Connection { client, target, proxied });

@@ -24,6 +24,7 @@ pub mod s3;
 pub mod scripted;
 pub mod servers;
 pub mod stripe;
+pub mod tinyproxy;
 pub mod wait;
 
 pub use ports::free_port;

@@ -36,7 +36,7 @@ pub mod x;
 
 pub use clock::HandClock;
 pub use device::{Device, Failure};
-pub use fakes::{app_view, browser, http, people, postgres, process, proxy, s3, scripted, servers, wait};
+pub use fakes::{app_view, browser, http, people, postgres, process, proxy, s3, scripted, servers, tinyproxy, wait};
 pub use http::block_on;
 pub use people::{BlueskyPerson, PASSWORD};
 pub use proxy::{Asked, Fault, Proxy};

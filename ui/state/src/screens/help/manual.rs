@@ -49,6 +49,7 @@ pub static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
         "single-sign-on.md",
         "provisioning.md",
         "plans.md",
+        "proxy.md",
         "backup.md",
         "upgrading.md",
         "plugin-catalogue.md",
