@@ -17,6 +17,7 @@ mod audiences;
 mod automations;
 mod backup;
 mod browser;
+mod browser_tab;
 mod by_hand;
 mod by_keyboard;
 mod calendar;

@@ -1,0 +1,56 @@
+//! A browser tab outlives a restart of Sendoff, and may be closed at any moment.
+
+use serde_json::{Value, json};
+use testkit::process::Process;
+use testkit::window::Window;
+use testkit::{Device, until};
+use url::Url;
+
+use crate::desk::{PATIENCE, inspect};
+
+fn serve(laptop: &Device, port: u16) -> (Process, Url) {
+    let process = Process::start(laptop.command(&["serve", "--browser", "--port", &port.to_string()]));
+    let link = until("the link is printed", PATIENCE, || {
+        let said = process.said();
+        said.lines().find_map(|line| serde_json::from_str::<Value>(line).ok()?["url"].as_str()?.parse().ok())
+    });
+    (process, link)
+}
+
+#[test]
+fn typing_survives_a_restart_and_leaving_the_page() {
+    let Some(window) = Window::chromium() else { return };
+    let laptop = Device::new();
+    laptop.call("finish_welcome", json!({})).unwrap();
+    let text_of = |post: &Value| {
+        Some(laptop.call("get_post", json!({ "post": post })).ok()?["post"]["draft"]["base"]["parts"][0]["text"].take())
+    };
+    let is_stored = |text: &str| {
+        let post = window.script("return location.hash.split('/')[2] ?? null", &[]);
+        (text_of(&post)? == text).then_some(post)
+    };
+    let (first, old_link) = serve(&laptop, 0);
+    window.resize(1280, 800);
+    window.visit(old_link.as_str());
+    window.find("//nav");
+    assert_eq!(window.script("return location.href.includes('secret')", &[]), false);
+    window.show("#/compose", "textarea");
+    window.field("Text of part 1").write("Rye");
+    until("the draft is stored", PATIENCE, || is_stored("Rye"));
+
+    first.end();
+    window.see("This page can’t reach Sendoff");
+    window.type_keys(" is back");
+    let (_second, link) = serve(&laptop, old_link.port().unwrap());
+    window.see("This page needs Sendoff’s current link");
+    window.shot("browser-restarted");
+    inspect(&window, "a tab after a restart");
+    window.visit(link.as_str());
+    let post = until("what was typed meanwhile is stored", PATIENCE, || is_stored("Rye is back"));
+
+    // an old link from the history must not lock the tab out
+    window.visit(old_link.as_str());
+    window.field("Text of part 1").write(" today");
+    window.visit("about:blank");
+    until("the last words are stored", PATIENCE, || text_of(&post).filter(|text| text == "Rye is back today"));
+}
