@@ -105,10 +105,7 @@ impl Scene {
             ("choose_accounts", json!({ "flow": 1, "ids": ["1"] })),
             ("list_option_choices", json!({ "account": NOBODY, "key": "board" })),
             ("get_proxy", json!({})),
-            (
-                "set_proxy",
-                json!({ "mode": "off", "address": "127.0.0.1:9", "user": "ada", "password": "p", "direct_hosts": "" }),
-            ),
+            ("set_proxy", json!({ "mode": "off", "address": "", "user": "a", "password": "p", "direct_hosts": "" })),
             ("check_proxy", json!({ "server": "http://127.0.0.1:9" })),
             ("get_media_host", json!({})),
             ("save_bucket", json!({ "endpoint": "http://127.0.0.1:9", "name": "media", "key_id": "a", "secret": "" })),
