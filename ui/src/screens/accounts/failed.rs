@@ -48,7 +48,8 @@ pub fn Failed(props: &FailedProps) -> Html {
         <Notice tone={NoticeTone::Bad} {actions}>
             <p>{ props.sentence.clone().unwrap_or_else(|| texts.error(&props.error).into()) }</p>
             if let Some(detail) = &props.error.detail {
-                <details class="raw"><summary>{ texts.frame.details() }</summary><pre>{ detail }</pre></details>
+                // it names the cause, such as a proxy or an untrusted certificate
+                <details class="raw" open={props.error.code == Code::Unreachable}><summary>{ texts.frame.details() }</summary><pre>{ detail }</pre></details>
             }
         </Notice>
     }
