@@ -52,7 +52,7 @@ async fn has_work(engine: &Engine, hours: u16) -> Result<bool, ApiError> {
 
 /// Whether an open job still depends on this computer.
 fn counts(job: &Job, can_start: bool, now: Timestamp) -> bool {
-    let is_handed_over = job.remote_copy.as_ref().is_some_and(RemoteCopy::is_confirmed);
+    let is_handed_over = job.remote_copy.as_deref().is_some_and(RemoteCopy::is_confirmed);
     let is_stopped = !can_start && job.state == JobState::Scheduled;
     !is_handed_over && !is_stopped && now <= plus(job.latest_start(), if job.begun() { STUCK_S } else { 0 })
 }
