@@ -41,3 +41,43 @@ unsafe fn own(handle: HANDLE) -> Option<OwnedHandle> {
     // SAFETY: the caller says so
     (!handle.is_null()).then(|| unsafe { OwnedHandle::from_raw_handle(handle) })
 }
+
+#[cfg(test)]
+mod tests {
+    use std::io::{BufRead as _, BufReader};
+    use std::process::{Command, Stdio};
+    use std::time::Duration;
+
+    const ROLE: &str = "SENDOFF_TEST_ROLE";
+
+    fn this_test(role: &str) -> Command {
+        let mut command = Command::new(std::env::current_exe().unwrap());
+        command.args(["a_child_ends_when_its_parent_is_killed", "--nocapture"]).env(ROLE, role);
+        command
+    }
+
+    #[test]
+    fn a_child_ends_when_its_parent_is_killed() {
+        match std::env::var(ROLE).as_deref() {
+            Ok("parent") => {
+                let mut child = this_test("child").spawn().unwrap();
+                crate::end_with_parent(child.id());
+                println!("started");
+                child.wait().unwrap();
+            }
+            Ok(_) => {
+                std::thread::sleep(Duration::from_secs(20));
+                println!("survived");
+            }
+            Err(_) => {
+                let mut parent = this_test("parent").stdout(Stdio::piped()).spawn().unwrap();
+                // both write to this pipe, so it ends with the last of them
+                let mut lines = BufReader::new(parent.stdout.take().unwrap()).lines().map_while(Result::ok);
+                assert!(lines.any(|line| line.contains("started")));
+                parent.kill().unwrap();
+                parent.wait().unwrap();
+                assert!(!lines.any(|line| line.contains("survived")));
+            }
+        }
+    }
+}
