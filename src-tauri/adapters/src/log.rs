@@ -20,7 +20,7 @@ const OLDER: u32 = 3;
 /// The environment variable that sets how much of this program's own lines is written: `error` to `trace`; else `info`.
 pub const VARIABLE: &str = "SENDOFF_LOG";
 
-const OURS: [&str; 12] = [
+const OURS: [&str; 13] = [
     "domain",
     "contract",
     "store",
@@ -29,6 +29,7 @@ const OURS: [&str; 12] = [
     // a prefix, so it includes `engine_core` and the other engine crates
     "engine",
     "background",
+    "bridge",
     "remote",
     "adapters",
     "migrations",
