@@ -71,8 +71,8 @@ jobs:
       - name: Build the app
         run: |
           cargo xtask ui --quick
-          cargo build --locked --package features --package sendoff --bin sendoff-desktop
-      - run: .github/scripts/check-start target/debug/sendoff-desktop target/start
+          cargo build --locked --package features --package sendoff --bin sendoff-desktop --package sendoff-cli --bin sendoff
+      - run: .github/scripts/check-start target/debug target/start
       # With CI set, a test fails instead of skipping when its server is missing. The run's summary counts the skips.
       - name: Headless tests
         if: ${{ !cancelled() }}
