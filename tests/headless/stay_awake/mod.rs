@@ -81,6 +81,7 @@ fn nothing_else_counts(program: &impl Program, account: &str, pass: impl Fn(Dura
     becomes(program, "holding", drop);
     ask(program, "change_posts", json!({ "posts": [post], "change": { "change": "hold" } }));
     becomes(program, "idle", pass);
+    assert_eq!(ask(program, "get_program", json!({}))["publishing"]["state"], "running");
 }
 
 struct Setup {
@@ -107,7 +108,6 @@ impl Setup {
 
     fn pass(&self, time: Duration) {
         self.clock.sleep_through(time);
-        self.server.state().now = Some(engine::ports::Clock::now(&*self.clock));
     }
 
     fn becomes(&self, wanted: &str) {
