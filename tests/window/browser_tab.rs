@@ -1,9 +1,9 @@
-//! A browser tab outlives a restart of Sendoff, and may be closed at any moment.
+//! A browser tab outlives a restart of Sendoff, and asks before it is closed with unsaved typing.
 
 use serde_json::{Value, json};
 use testkit::process::Process;
 use testkit::window::Window;
-use testkit::{Device, until};
+use testkit::{Device, until, until_is};
 use url::Url;
 
 use crate::desk::{PATIENCE, inspect};
@@ -18,17 +18,17 @@ fn serve(laptop: &Device, port: u16) -> (Process, Url) {
 }
 
 #[test]
-fn typing_survives_a_restart_and_leaving_the_page() {
+fn typing_survives_a_restart_and_the_tab_asks_before_losing_it() {
     let Some(window) = Window::chromium() else { return };
     let laptop = Device::new();
     laptop.call("finish_welcome", json!({})).unwrap();
-    let text_of = |post: &Value| {
-        Some(laptop.call("get_post", json!({ "post": post })).ok()?["post"]["draft"]["base"]["parts"][0]["text"].take())
-    };
     let is_stored = |text: &str| {
         let post = window.script("return location.hash.split('/')[2] ?? null", &[]);
-        (text_of(&post)? == text).then_some(post)
+        let stored = laptop.call("get_post", json!({ "post": post })).ok()?;
+        (stored["post"]["draft"]["base"]["parts"][0]["text"] == text).then_some(())
     };
+    // the driver would accept the real prompt unseen
+    let asks = || window.script("return !dispatchEvent(new Event('beforeunload', { cancelable: true }))", &[]);
     let (first, old_link) = serve(&laptop, 0);
     window.resize(1280, 800);
     window.visit(old_link.as_str());
@@ -41,16 +41,17 @@ fn typing_survives_a_restart_and_leaving_the_page() {
     first.end();
     window.see("This page can’t reach Sendoff");
     window.type_keys(" is back");
+    assert_eq!(asks(), true);
     let (_second, link) = serve(&laptop, old_link.port().unwrap());
     window.see("This page needs Sendoff’s current link");
     window.shot("browser-restarted");
     inspect(&window, "a tab after a restart");
     window.visit(link.as_str());
-    let post = until("what was typed meanwhile is stored", PATIENCE, || is_stored("Rye is back"));
+    until("what was typed meanwhile is stored", PATIENCE, || is_stored("Rye is back"));
 
     // an old link from the history must not lock the tab out
     window.visit(old_link.as_str());
     window.field("Text of part 1").write(" today");
-    window.visit("about:blank");
-    until("the last words are stored", PATIENCE, || text_of(&post).filter(|text| text == "Rye is back today"));
+    until("the last word is stored", PATIENCE, || is_stored("Rye is back today"));
+    until_is("whether closing asks", &json!(false), PATIENCE, asks);
 }
