@@ -212,6 +212,7 @@ pub async fn enter<C: Command>(command: C, toaster: &Toaster) -> Result<C::Reply
     // what can be taken back belongs to the profile that was left
     toaster.clear();
     reset();
+    crate::state::browser::announce_other_workspace();
     Ok(answer)
 }
 

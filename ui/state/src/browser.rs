@@ -40,6 +40,13 @@ pub fn connection() -> Connection {
     }
 }
 
+/// Makes the other tabs start over. They hear of it through their storage.
+pub fn announce_other_workspace() {
+    if is_in_browser() {
+        crate::platform::remember("workspace-opened", &crate::platform::now_ms().to_string());
+    }
+}
+
 pub fn notification_permission() -> Permission {
     match member(&member(&js_sys::global(), "Notification"), "permission").as_string().as_deref() {
         Some("default") => Permission::NotAsked,

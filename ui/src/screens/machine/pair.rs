@@ -64,6 +64,7 @@ pub fn PairDialog(props: &Props) -> Html {
                         onclose.emit(());
                         toaster.clear();
                         reset();
+                        crate::state::browser::announce_other_workspace();
                         go.emit(Route::Today);
                         toaster.say(t.paired_with(&machine.address));
                     }

@@ -73,6 +73,11 @@
   })
   addEventListener('storage', ({ key, newValue }) => {
     if (key === 'secret' && newValue) startOver()
+    // all tabs show one workspace, and an open editor would write the old one's post into the new one
+    if (key === 'workspace-opened') {
+      history.replaceState(null, '', '/')
+      location.reload()
+    }
   })
 
   addEventListener('beforeunload', (event) => {
