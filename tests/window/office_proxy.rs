@@ -19,7 +19,7 @@ fn the_proxy_is_set_and_tested_on_the_welcome_screen() {
     let field = |id: &str| window.find(&format!("//*[@id='{id}']"));
 
     window.button("Proxy settings").click();
-    window.find("//dialog[@open]//button[.='Manual']").click();
+    window.find("//dialog[@open]//label[.='Manual']").click();
     field("proxy-address").write("socks5://127.0.0.1:9");
     field("proxy-test").click();
     window.see("not SOCKS");
