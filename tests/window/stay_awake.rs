@@ -25,8 +25,7 @@ fn a_refusal_to_stay_awake_is_shown_until_the_setting_is_off() {
 
     window.show("#/settings/publishing", "#stay-awake");
     window.see("This computer may fall asleep before a post");
-    window.shot("stay-awake-refused");
-    inspect(&window, "staying awake");
+    inspect(&window, "stay-awake-refused");
     window.find("//*[@id='stay-awake-line']//button").click();
     window.see("Turn off automatic sleep in your system settings.");
 
