@@ -10,10 +10,12 @@ use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use serde_json::{Value, json};
 use testkit::machine::Machine;
+use testkit::process::Process;
+use testkit::s3::S3;
 use testkit::scripted::{self, Response};
 use testkit::servers::exceptions;
 use testkit::tinyproxy::Tinyproxy;
-use testkit::{BlueskyPerson, Device, until};
+use testkit::{BlueskyPerson, Device, TeamServer, until};
 
 use crate::ada::{self, LONG, Program, ask};
 use crate::servers_or_skip;
@@ -172,4 +174,37 @@ fn a_machine_is_paired_through_the_proxy() {
     use_proxy(&laptop, &proxy, Tinyproxy::PASSWORD);
     ask(&laptop, "pair_machine", json!({ "code": machine.first_code() }));
     assert!(!proxy.requests(&format!("CONNECT {} ", machine.address)).is_empty());
+}
+
+#[test]
+fn an_open_event_stream_moves_to_the_proxy_and_sync_goes_on() {
+    let (Some(server), Some(proxy)) = (TeamServer::start(), Tinyproxy::start()) else { return };
+    let (ada, ben) = crate::teams::bakery(&server);
+    until("Ada's stream is open", LONG, || (ada.team()["live"] == true).then_some(()));
+    use_proxy(&ada, &proxy, Tinyproxy::PASSWORD);
+    until("it is open through the proxy", LONG, || {
+        (!proxy.requests("/live").is_empty() && ada.team()["live"] == true).then_some(())
+    });
+    let post = ada::write(&ben, &ada::content(&["Bread at eight"]), &[]);
+    ada.reads(&post, "Bread at eight");
+}
+
+#[test]
+fn the_server_reaches_its_bucket_through_the_proxy_and_refuses_an_unusable_one() {
+    let Some(proxy) = Tinyproxy::start() else { return };
+    let (s3, folder) = (S3::start(), tempfile::tempdir().unwrap());
+    let mut secret = tempfile::NamedTempFile::new().unwrap();
+    secret.write_all(S3::SECRET.as_bytes()).unwrap();
+    let start = |url: &str| {
+        let mut command = Command::new(testkit::programs::server());
+        command.args(["--listen", "127.0.0.1:0", "--allowed-hosts-only", "--s3-bucket", S3::BUCKET]);
+        command.args(["--s3-endpoint", &s3.url(), "--s3-access-key-id", S3::KEY]);
+        command.arg("--s3-secret-access-key-file").arg(secret.path()).arg("--data").arg(folder.path());
+        command.env("SENDOFF_PROXY", url).env("SENDOFF_NO_PROXY", "<-loopback>");
+        Process::start(command)
+    };
+    let refused = start("socks5://127.0.0.1:9");
+    until("it says why it doesn't start", LONG, || refused.said().contains("SENDOFF_PROXY: only HTTP").then_some(()));
+    let _server = start(&format!("http://{}:{}@{}", Tinyproxy::USER, Tinyproxy::PASSWORD, proxy.address));
+    until("it lists the bucket", LONG, || proxy.requests(&s3.url()).pop());
 }
