@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::json;
 use testkit::until;
-use testkit::window::{Axe, Window, key};
+use testkit::window::{Axe, Engine, Window, key};
 
 use crate::desk::{Desk, add_manual};
 
@@ -56,8 +56,12 @@ fn ada_brings_in_five_hundred_rows_and_out_and_takes_them_back() {
     window.see("Skipped 3 rows.");
     assert_eq!(posts(&window), 497);
     let rows = || {
-        let folders = std::fs::read_dir(desk.profile().join("exports")).ok()?.flatten();
-        let table = folders.map(|folder| folder.path().join("posts.csv")).find(|path| path.is_file())?;
+        let table = if window.engine() == Engine::Window {
+            let folders = std::fs::read_dir(desk.profile().join("exports")).ok()?.flatten();
+            folders.map(|folder| folder.path().join("posts.csv")).find(|path| path.is_file())?
+        } else {
+            window.saved_file("posts.csv")
+        };
         Some(csv::Reader::from_path(table).unwrap().records().count())
     };
     window.button("Done").click();
