@@ -197,6 +197,30 @@ impl Window {
         Vec::new()
     }
 
+    /// The driver's own click takes five times the processor time.
+    pub(super) fn click_in_chromium(&self, element: &Element<'_>) -> Result<(), String> {
+        let aim = "const it = arguments[0]; \
+            const point = () => { \
+                const box = it.getClientRects()[0]; \
+                if (!box) return null; \
+                const x = (Math.max(box.left, 0) + Math.min(box.right, innerWidth)) / 2; \
+                const y = (Math.max(box.top, 0) + Math.min(box.bottom, innerHeight)) / 2; \
+                return it.contains(document.elementFromPoint(x, y)) ? [x, y] : null \
+            }; \
+            return point() ?? (it.scrollIntoView({ block: 'center', inline: 'nearest', behavior: 'instant' }), point())";
+        let point = self.post("/execute/sync", &json!({ "script": aim, "args": [element.reference()] }))?;
+        let point = serde_json::from_value(point).map_err(|_| "it is hidden or covered".to_owned())?;
+        self.mouse("mouseMoved", "none", point);
+        self.mouse("mousePressed", "left", point);
+        self.mouse("mouseReleased", "left", point);
+        Ok(())
+    }
+
+    fn mouse(&self, kind: &str, button: &str, [x, y]: [f64; 2]) {
+        let event = json!({ "type": kind, "x": x, "y": y, "button": button, "clickCount": 1 });
+        self.devtools("Input.dispatchMouseEvent", &event);
+    }
+
     /// Drops files as the system does: the events are trusted, and the page must accept the drag.
     pub(super) fn drop_in_chromium(&self, on: &Element<'_>, files: &[&Path]) {
         let [x, y] = on.middle();
@@ -210,10 +234,7 @@ impl Window {
     }
 
     pub(super) fn drag_in_chromium(&self, from: &Element<'_>, to: &Element<'_>) {
-        let mouse = |kind: &str, [x, y]: [f64; 2]| {
-            let event = json!({ "type": kind, "x": x, "y": y, "button": "left", "clickCount": 1 });
-            self.devtools("Input.dispatchMouseEvent", &event);
-        };
+        let mouse = |kind, point| self.mouse(kind, "left", point);
         let [x, y] = from.middle();
         mouse("mousePressed", [x, y]);
         mouse("mouseMoved", [x + 8.0, y]);

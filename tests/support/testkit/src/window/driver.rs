@@ -225,9 +225,15 @@ impl Window {
 
     /// The first of what an XPath names that can be seen now.
     pub fn look_for(&self, xpath: &str) -> Option<Element<'_>> {
-        let all = self.post("/elements", &json!({ "using": "xpath", "value": xpath })).ok()?;
-        let ids = all.as_array()?.iter().filter_map(|element| element.as_object()?.values().next()?.as_str());
-        ids.map(|id| Element { window: self, id: id.to_owned() }).find(Element::is_shown)
+        let code = format!(
+            "const [xpath, done] = arguments; \
+            const found = document.evaluate(xpath, document, null, XPathResult.ORDERED_NODE_SNAPSHOT_TYPE); \
+            const all = Array.from({{ length: found.snapshotLength }}, (_, at) => found.snapshotItem(at)); \
+            const isShown = (it) => {{ const box = it.getBoundingClientRect(); return box.width > 0 && box.height > 0 }}; \
+            {AFTER_EFFECTS}(() => done(all.find(isShown) ?? null))"
+        );
+        let found = self.post("/execute/async", &json!({ "script": code, "args": [xpath] })).ok()?;
+        Some(Element { window: self, id: found.as_object()?.values().next()?.as_str()?.to_owned() })
     }
 
     /// The button of that name.
@@ -378,15 +384,6 @@ impl Element<'_> {
         serde_json::from_value(self.window.script(code, &[self.reference()])).expect("a point")
     }
 
-    fn is_shown(&self) -> bool {
-        let code = format!(
-            "const [it, done] = arguments; \
-            {AFTER_EFFECTS}(() => {{ const r = it.getBoundingClientRect(); done(r.width > 0 && r.height > 0) }})"
-        );
-        self.window.post("/execute/async", &json!({ "script": code, "args": [self.reference()] }))
-            == Ok(Value::Bool(true))
-    }
-
     /// Clicks it, as soon as it can be clicked.
     ///
     /// # Panics
@@ -417,12 +414,16 @@ impl Element<'_> {
         let missed = "window.testAim?.over.abort(); return window.testAim?.missed";
         let run = |code: &str, args: Value| self.window.post("/execute/sync", &json!({ "script": code, "args": args }));
         let watched = run(watch, json!([self.reference()]))? == true;
-        let clicked = self.post("/click", &json!({}));
+        let clicked = if watched && self.window.browser.is_some() {
+            self.window.click_in_chromium(self)
+        } else {
+            self.post("/click", &json!({})).map(drop)
+        };
         // a click that closes the window leaves nobody to ask
         if watched && run(missed, json!([])) == Ok(json!(true)) {
             return Err("it moved away from under the pointer".to_owned());
         }
-        clicked.map(drop)
+        clicked
     }
 
     /// Types into it.
