@@ -1,6 +1,6 @@
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast as _;
-use web_sys::{Element, HtmlDialogElement, Node};
+use web_sys::{Element, HtmlDialogElement, HtmlInputElement, Node};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -67,7 +67,7 @@ pub fn Dialog(props: &DialogProps) -> Html {
             move || {
                 drop(guards);
                 if let Some(dialog) = dialog.filter(HtmlDialogElement::open) {
-                    dialog.close();
+                    close_and_keep_caret(&dialog, opener.as_ref());
                 }
                 // one that was taken out of the page with its screen gives nothing back by itself
                 if let Some(opener) = opener {
@@ -161,6 +161,19 @@ pub fn Dialog(props: &DialogProps) -> Html {
         >
             { body.unwrap_or_default() }
         </dialog>
+    }
+}
+
+/// Chromium gives the focus back to a text field with the caret at its start, so this puts the selection back.
+fn close_and_keep_caret(dialog: &HtmlDialogElement, opener: Option<&Element>) {
+    // a text area has the same properties as an input
+    let field = opener.filter(|opener| opener.matches("input, textarea").unwrap_or(false));
+    let field = field.map(|field| field.unchecked_ref::<HtmlInputElement>());
+    let selection = || field?.selection_start().ok()?.zip(field?.selection_end().ok()?);
+    let before = selection();
+    dialog.close();
+    if let Some((field, (start, end))) = field.zip(before).filter(|_| selection() != before) {
+        field.set_selection_range(start, end).ok();
     }
 }
 
