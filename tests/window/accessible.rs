@@ -2,7 +2,7 @@
 //! and at twice the size nothing lies beyond the edge.
 
 use serde_json::json;
-use testkit::window::{Axe, Window, key};
+use testkit::window::{Axe, Engine, Window, key};
 
 use crate::desk::{Desk, choose, go};
 
@@ -11,6 +11,10 @@ fn no_screen_shuts_anybody_out() {
     let (Some(axe), Some(mut desk)) = (Axe::installed(), Desk::new()) else { return };
     desk.without_motion();
     let window = desk.open();
+    if window.engine() != Engine::Window {
+        let features = json!([{ "name": "prefers-reduced-motion", "value": "reduce" }]);
+        window.devtools("Emulation.setEmulatedMedia", &json!({ "features": features }));
+    }
     window.resize(1280, 800);
     assert_eq!(window.script("return matchMedia('(prefers-reduced-motion: reduce)').matches", &[]), true);
     let mut look = Look { window: &window, axe, found: Vec::new(), places: 0 };

@@ -1,4 +1,4 @@
-//! Where each journey runs (ADR 195). One that isn't listed runs in Chromium, and in any engine that `SENDOFF_TEST_ENGINE` names.
+//! Where each journey runs (ADR 195). One that isn't listed runs in the real window, and in any engine that `SENDOFF_TEST_ENGINE` names.
 //!
 //! The lists hold the beginnings of test names.
 
@@ -31,8 +31,8 @@ const NATIVE: &[&str] = &[
     "updates::",
 ];
 
-/// The main journeys. They run in the real window unless another engine is asked for.
-const MAIN: &[&str] = &["calendar::", "clicks::", "everyday::", "onboarding::", "writing::"];
+/// These run in Chromium unless another engine is asked for: they are about the focus, the caret and keys, where engines differ.
+const IN_CHROMIUM: &[&str] = &["by_keyboard::", "changes::", "emoji::", "mentions::"];
 
 /// These run only in Chromium, as this system.
 const BROWSER: &[(&str, Engine)] = &[("browser::on_a_mac_", Engine::ChromiumMac), ("browser::", Engine::Chromium)];
@@ -43,7 +43,7 @@ pub fn of_this_test() -> Option<Engine> {
     let is_in = |list: &[&str]| list.iter().any(|start| test.starts_with(start));
     let browser = BROWSER.iter().find_map(|(start, engine)| test.starts_with(start).then_some(*engine));
     let only = browser.or(is_in(NATIVE).then_some(Engine::Window));
-    let usual = only.unwrap_or(if is_in(MAIN) { Engine::Window } else { Engine::Chromium });
+    let usual = only.unwrap_or(if is_in(IN_CHROMIUM) { Engine::Chromium } else { Engine::Window });
     let engine = Engine::forced().unwrap_or(usual);
     if only.is_some_and(|only| only != engine) {
         testkit::suite::skip("runs only in another engine");
@@ -56,7 +56,7 @@ pub fn of_this_test() -> Option<Engine> {
 fn every_listed_journey_exists() {
     let listed = std::process::Command::new(std::env::current_exe().unwrap()).arg("--list").output().unwrap().stdout;
     let listed = String::from_utf8(listed).unwrap();
-    for start in NATIVE.iter().chain(MAIN).chain(BROWSER.iter().map(|(start, _)| start)) {
+    for start in NATIVE.iter().chain(IN_CHROMIUM).chain(BROWSER.iter().map(|(start, _)| start)) {
         assert!(listed.lines().any(|test| test.starts_with(start)), "no test's name starts with {start}");
     }
 }

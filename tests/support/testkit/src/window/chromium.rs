@@ -88,6 +88,9 @@ impl Engine {
         let platform = if self == Self::ChromiumMac { "MacIntel" } else { "Win32" };
         window.devtools("Emulation.setUserAgentOverride", &json!({ "userAgent": "", "platform": platform }));
         window.emulate_screen(1280, 800, 1);
+        // as the real window does without a GPU: no wide shadows, and fewer animations
+        let in_software = json!({ "source": "globalThis.drawnInSoftware = true" });
+        window.devtools("Page.addScriptToEvaluateOnNewDocument", &in_software);
         window.visit(&url);
         window
     }

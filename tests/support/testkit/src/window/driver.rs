@@ -230,7 +230,7 @@ impl Window {
             const found = document.evaluate(xpath, document, null, XPathResult.ORDERED_NODE_SNAPSHOT_TYPE); \
             const all = Array.from({{ length: found.snapshotLength }}, (_, at) => found.snapshotItem(at)); \
             const isShown = (it) => {{ const box = it.getBoundingClientRect(); return box.width > 0 && box.height > 0 }}; \
-            {AFTER_EFFECTS}(() => done(all.find(isShown) ?? null))"
+            all.length ? {AFTER_EFFECTS}(() => done(all.find(isShown) ?? null)) : done(null)"
         );
         let found = self.post("/execute/async", &json!({ "script": code, "args": [xpath] })).ok()?;
         Some(Element { window: self, id: found.as_object()?.values().next()?.as_str()?.to_owned() })
