@@ -62,7 +62,7 @@ fn passes(target: &str, with_tests: bool) -> Result<bool> {
     clippy.args(["clippy", "--locked", "--keep-going", "--message-format=json", "--config", NO_OPENSSL]);
     clippy.args(["--target", target, "--workspace"]).args(INTERFACE.map(|name| format!("--exclude={name}")));
     clippy.args(with_tests.then_some("--all-targets"));
-    for tool in ["CC", "AR", "RC"] {
+    for tool in ["CC", "CXX", "AR", "RC"] {
         clippy.env(format!("{tool}_{}", target.replace('-', "_")), root().join("xtask/src/no-compiler"));
     }
     let mut child = clippy.stdout(Stdio::piped()).spawn().context("could not start cargo")?;
