@@ -147,7 +147,9 @@ fn finds_help(window: &Window) {
     inspect(window, "help");
     window.find("//article//a[.='Importing posts']").click();
     window.find("//article/h2[.='Importing posts']");
-    window.field("Search the manual").write(&format!("recurring posts{}", key::ENTER));
+    window.field("Search the manual").write("recurring posts");
+    window.find("//*[@class='help-contents']/ul/li[1][starts-with(., 'Recurring posts')]");
+    window.press(&[key::ENTER]);
     until("the chapter has the focus", PATIENCE, || window.focus().ends_with("Recurring posts").then_some(()));
 
     window.press(&["?"]);

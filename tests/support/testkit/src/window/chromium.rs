@@ -75,6 +75,8 @@ impl Engine {
         }
         let mut serve = Command::new(program);
         serve.arg("--profile").arg(profile).args(["serve", "--browser", "--port", "0"]);
+        // a link would open in a new tab, and the page behind it would draw no more frames
+        serve.env("SENDOFF_BROWSER", "/bin/true");
         serve.env("SENDOFF_MODEL_PORTS", "").env("SENDOFF_EXIT_WITH_STDIN", "1").envs(environment.iter().cloned());
         let mut server = Process::start(serve);
         let mut window = Window::start_chromium(self);
