@@ -20,7 +20,7 @@ const SERVING: &str = "\"serving\"";
 ///
 /// Wine starts its services with the first process and ends them with the last. They would hold a short call's output open.
 fn windows() -> Option<Process> {
-    let shell = if cfg!(windows) {
+    let mut shell = if cfg!(windows) {
         Command::new("cmd")
     } else if std::env::var_os("SENDOFF_TEST_WINE").is_some() {
         let mut wine = Command::new("wine");
@@ -30,7 +30,8 @@ fn windows() -> Option<Process> {
         suite::skip("`cargo xtask windows --test` runs it under Wine");
         return None;
     };
-    Some(start(shell, ">"))
+    shell.args(["/k", "echo", "ready"]);
+    Some(start(shell, "ready"))
 }
 
 fn start(command: Command, ready: &str) -> Process {
