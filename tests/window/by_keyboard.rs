@@ -106,6 +106,7 @@ fn a_key_counts_from_the_moment_its_screen_is_there() {
             observer.disconnect()
             Date.now = now
             const history = { key: 'h', code: 'KeyH', altKey: true, bubbles: true, cancelable: true }
+            history.ctrlKey = navigator.platform.startsWith('Mac')
             document.body.dispatchEvent(new KeyboardEvent('keydown', history))
         }).observe(document.body, { subtree: true, childList: true })
         location.hash = `#/compose/${arguments[0]}`";
