@@ -32,7 +32,7 @@ const NATIVE: &[&str] = &[
 ];
 
 /// These run in Chromium unless another engine is asked for: they are about the focus, the caret and keys, where engines differ.
-const IN_CHROMIUM: &[&str] = &["by_keyboard::", "changes::", "mentions::"];
+const IN_CHROMIUM: &[&str] = &["by_keyboard::", "changes::", "emoji::", "mentions::"];
 
 /// These run only in Chromium, as this system.
 const BROWSER: &[(&str, Engine)] = &[("browser::on_a_mac_", Engine::ChromiumMac), ("browser::", Engine::Chromium)];
