@@ -439,6 +439,9 @@ impl Element<'_> {
     /// # Panics
     /// It takes no text.
     pub fn rewrite(&self, text: &str) {
+        // WebDriver's own clearing sends no `input`, so a render before the first key would put the old text back
+        let empty = "arguments[0].value = ''; arguments[0].dispatchEvent(new Event('input', { bubbles: true }))";
+        self.window.script(empty, &[self.reference()]);
         self.post("/clear", &json!({})).expect("it can be emptied");
         self.write(text);
     }
