@@ -39,6 +39,8 @@ fn a_new_user_writes_first_and_sets_up_the_rest_when_it_is_needed() {
     window.find("//nav//a[contains(., 'Approvals')]");
     inspect(&window, "sample-today");
     window.resize(900, 600);
+    // the sidebar collapses in the render that follows
+    window.find("//nav[contains(@class, 'collapsed')]");
     let hidden = "const side = document.querySelector('.side-scroll'); return side.scrollHeight - side.clientHeight";
     assert_eq!(window.script(hidden, &[]), 0, "the sidebar fits without scrolling");
 }
