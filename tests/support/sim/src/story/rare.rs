@@ -19,6 +19,7 @@ const PAGE: u64 = 4_096;
 
 impl World {
     /// The disk fills up during an exchange, and has room again afterwards.
+    #[cfg_attr(not(unix), expect(clippy::drop_non_drop, reason = "only Unix has a limit to lift"))]
     pub(super) async fn disk_is_full(&mut self, at: usize) -> Told {
         let desk = self.desk(at)?;
         let line = self.line(desk, self.odds, self.office.now()?);
