@@ -76,6 +76,11 @@ pub fn PlanScreen() -> Html {
         let chosen = chosen.setter();
         Callback::from(move |next: Option<PlanPreview>| chosen.set(next))
     };
+    // the overview at the click may have come from the cache, so the dialog follows the current one
+    let preview = (*chosen).as_ref().zip(overview.data.as_ref()).map(|(chosen, known)| {
+        let plan = known.plans.iter().find(|plan| plan.terms.id == chosen.plan.terms.id);
+        known.preview(plan.unwrap_or(&chosen.plan), chosen.interval)
+    });
     let has_portal = overview.data.as_ref().is_some_and(|known| known.may_change && known.billing.has_portal);
     let body = view(&overview, html! { <Skeleton rows=5 /> }, |known: &PlanOverview| {
         html! {
@@ -106,7 +111,7 @@ pub fn PlanScreen() -> Html {
                     { body }
                 </div>
             </div>
-            if let Some(preview) = (*chosen).clone() {
+            if let Some(preview) = preview {
                 <ChangeDialog {preview} onclose={choose.reform(|()| None)} />
             }
         </>
