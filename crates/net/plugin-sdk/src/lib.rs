@@ -2,6 +2,8 @@
 //! and build for `wasm32-unknown-unknown`. `sendoff plugin new` creates a working project.
 //!
 //! Every call starts with fresh memory. A plug-in has no files, clock or secrets; Sendoff sends its [`Request`]s and adds the login.
+//!
+//! Unlike the rest of Sendoff, this crate is licensed under MIT OR Apache-2.0.
 
 pub mod abi;
 mod context;

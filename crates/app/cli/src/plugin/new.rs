@@ -26,6 +26,8 @@ const TEMPLATE: &[(&str, &str)] = &[
     ("plugin.toml", MANIFEST),
     ("practice_server.py", include_str!("../../plugin-template/practice_server.py")),
     ("sdk/Cargo.toml", include_str!("../../plugin-template/sdk.toml")),
+    ("sdk/LICENSE-APACHE", include_str!("../../../../net/plugin-sdk/LICENSE-APACHE")),
+    ("sdk/LICENSE-MIT", include_str!("../../../../net/plugin-sdk/LICENSE-MIT")),
     ("src/lib.rs", include_str!("../../plugin-template/lib.rs")),
 ];
 
