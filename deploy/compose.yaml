@@ -1,7 +1,7 @@
 # A server with PostgreSQL, a proxy that ends TLS, and, for trying it, a mailbox that catches every mail:
 #   export SENDOFF_HOST=sendoff.localhost OWNER_PASSWORD=… SERVING_PASSWORD=…
 #   docker compose --file deploy/compose.yaml --profile try up
-# The mailbox is at http://127.0.0.1:8025. For real use, leave the profile out and set the variables in docs/operations.md.
+# The mailbox is at http://127.0.0.1:8025. For real use, leave the profile out and set the variables in docs/server/install.md.
 name: sendoff
 services:
   server:
@@ -57,7 +57,7 @@ services:
     volumes: ["certificates:/data"]
     networks: [front]
 
-  # holds the logins that are assigned to it and sends the posts: `--profile publisher`, set up once as docs/operations.md says.
+  # holds the logins that are assigned to it and sends the posts: `--profile publisher`, set up once as docs/server/publisher.md says.
   # It shares the host's network, so it reaches the server by its public name, and a browser reaches its sign-in port
   publisher:
     profiles: [publisher]

@@ -1,4 +1,4 @@
-# Your always-on machine in one container (docs/publisher.md):
+# Your always-on machine in one container (docs/server/publisher.md):
 #   SENDOFF_ADDRESS=192.168.1.20 docker compose --file deploy/machine.yaml up --detach
 #   docker logs sendoff-machine
 name: sendoff-machine

@@ -1,4 +1,4 @@
-# A version tag becomes a draft release. See docs/releasing.md.
+# A version tag becomes a draft release. See docs/dev/releasing.md.
 name: Release
 
 on:

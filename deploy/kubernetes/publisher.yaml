@@ -1,4 +1,4 @@
-# The team publisher: it holds the logins that are assigned to it and sends the posts. See docs/operations.md for the one-time setup.
+# The team publisher: it holds the logins that are assigned to it and sends the posts. See docs/server/publisher.md for the one-time setup.
 # Keep it at one replica: each publisher has its own key.
 apiVersion: apps/v1
 kind: StatefulSet

@@ -1,4 +1,4 @@
-# Two servers over one PostgreSQL, with files in S3. Fill in sendoff-secrets first (see docs/operations.md), and the names below.
+# Two servers over one PostgreSQL, with files in S3. Fill in sendoff-secrets first (see docs/server/install.md), and the names below.
 apiVersion: v1
 kind: ConfigMap
 metadata: { name: sendoff }

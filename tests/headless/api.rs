@@ -1,4 +1,4 @@
-//! The REST API end to end: the `curl` commands of `docs/api.md`, a real publisher and the real networks.
+//! The REST API end to end: the `curl` commands of `docs/reference/api.md`, a real publisher and the real networks.
 
 use std::collections::BTreeMap;
 use std::process::Command;
@@ -30,7 +30,7 @@ impl Reader {
             let (name, rest) = text.split_once(" -->\n```sh\n").unwrap();
             (name.to_owned(), rest.split_once("```").unwrap().0.to_owned())
         };
-        let steps = include_str!("../../docs/api.md").split("<!-- step: ").skip(1).map(step).collect();
+        let steps = include_str!("../../docs/reference/api.md").split("<!-- step: ").skip(1).map(step).collect();
         let variables = [("SERVER", server.origin.clone()), ("PASSWORD", PASSWORD.to_owned())].into();
         Self { steps, done: Vec::new(), variables, folder: tempfile::tempdir().unwrap() }
     }

@@ -87,7 +87,7 @@ enum Command {
     Bench(BenchArgs),
     /// Tell stories of a team and its server, and look for what must not be
     Sim(SimArgs),
-    /// Check the rules of docs/architecture.md
+    /// Check the rules of docs/dev/architecture.md
     Tidy,
     /// Type-check and lint the workspace for macOS and Windows, on Linux
     Platforms(platforms::Args),

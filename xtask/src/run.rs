@@ -64,7 +64,7 @@ fn prepare_command_line(release: bool) -> Result<PathBuf> {
 }
 
 fn announce_first_build() {
-    // docs/performance.md has the measurement. A slow or busy processor can take twice as long
+    // docs/reference/performance.md has the measurement. A slow or busy processor can take twice as long
     const CPU_MINUTES: usize = 33;
     // our largest crates wait for one another, so more cores than this gain little
     const USEFUL_CORES: usize = 6;

@@ -10,7 +10,7 @@ use testkit::{programs, until};
 
 use super::{PATIENCE, Rules as _, Solo};
 
-/// The figure in `docs/automations.md`. It counts the whole `sendoff serve` process.
+/// The figure in `docs/reference/performance.md`. It counts the whole `sendoff serve` process.
 #[test]
 fn a_hundred_idle_rules_use_under_one_percent_of_a_core() {
     let Some(blog) = Blog::start() else { return };

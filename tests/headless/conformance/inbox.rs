@@ -203,7 +203,7 @@ fn every_network_with_an_inbox_is_covered() {
 
 #[test]
 fn the_manual_lists_what_the_descriptors_say() {
-    let manual = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/inbox.md"))
+    let manual = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/reference/networks.md"))
         .unwrap()
         .replace(',', "");
     for (network, inbox) in Network::PUBLISHED.into_iter().filter_map(|network| Some((network, network.inbox()?))) {

@@ -58,7 +58,7 @@ fn following_the_guide_ends_with_a_published_post() {
         return;
     }
     let port = testkit::servers::free_port();
-    let guide = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/plugins.md")).unwrap();
+    let guide = fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/reference/plugins.md")).unwrap();
     let tutorial = guide.split("\n## ").find(|section| section.starts_with("Your first destination")).unwrap();
     let tutorial = tutorial.replace("8787", &port.to_string());
     let home = tempfile::tempdir().unwrap();

@@ -1,4 +1,4 @@
-//! Who may depend on whom: the table of `docs/architecture.md`, held against the graph that cargo resolves.
+//! Who may depend on whom: the table of `docs/dev/architecture.md`, held against the graph that cargo resolves.
 
 use crate::process::{cargo, output};
 use anyhow::{Context, Result};

@@ -1,4 +1,4 @@
-//! `cargo xtask tidy`: the rules of `docs/architecture.md` that a program can check.
+//! `cargo xtask tidy`: the rules of `docs/dev/architecture.md` that a program can check.
 //!
 //! Each rule is a function over facts (the dependency graph, the tracked files, the configuration) that answers what is
 //! wrong, so that its tests can plant a violation. Everything wrong is listed at once.

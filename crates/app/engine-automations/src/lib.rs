@@ -1,4 +1,4 @@
-//! Automations: finds items, runs rules step by step, and answers their commands (`docs/automations.md`).
+//! Automations: finds items, runs rules step by step, and answers their commands (`docs/guide/automations.md`).
 //!
 //! Nothing here decides what a rule may do. Each step is a [`Mutation::Automate`], and `domain::apply` checks it.
 

@@ -1,4 +1,5 @@
-//! Encrypted, incremental backups of a workspace and its organisations. docs/backup.md describes the format.
+//! Encrypted, incremental backups of a workspace and its organisations.
+//! `docs/reference/limits-and-formats.md` describes the format.
 
 mod commands;
 mod create;

@@ -1,4 +1,4 @@
-//! A database as a stream of statements and rows, for backups (docs/backup.md). Unlike pages, rows don't depend on the
+//! A database as a stream of statements and rows, for backups. Unlike pages, rows don't depend on the
 //! database's key and contain nothing that was deleted.
 
 use std::hash::{DefaultHasher, Hasher as _};

@@ -1,4 +1,4 @@
-//! What a plug-in may use. `docs/plugins.md` states the same numbers.
+//! What a plug-in may use. `docs/reference/plugins.md` states the same numbers.
 
 use std::time::Duration;
 

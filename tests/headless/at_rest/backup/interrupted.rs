@@ -114,7 +114,7 @@ fn a_backup_to_a_bucket_that_hangs_can_be_cancelled() {
     assert_eq!(progress(), Value::Null);
 }
 
-/// The benchmark in docs/performance.md.
+/// The benchmark in docs/reference/performance.md.
 #[cfg_attr(not(target_os = "linux"), ignore = "reads memory use from /proc")]
 #[test]
 fn a_large_video_is_backed_up_and_restored_in_little_memory() {

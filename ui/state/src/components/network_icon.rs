@@ -6,7 +6,7 @@ use domain::network::Network;
 const SHOWN: usize = 4;
 
 /// The code point in Bootstrap Icons or Simple Icons. A new one must also be added to that font's subset in `ui/assets`
-/// (`docs/dependencies.md`). A plug-in without a logo has its initial.
+/// (`docs/dev/dependencies.md`). A plug-in without a logo has its initial.
 pub fn logo(network: Network) -> String {
     let icon = match network {
         Network::Plugin(name) => match name.key().as_str() {

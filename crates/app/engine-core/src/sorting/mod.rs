@@ -1,4 +1,4 @@
-//! Sorts incoming messages on this computer, and watches for bursts of replies (`docs/inbox-sorting.md`).
+//! Sorts incoming messages on this computer, and watches for bursts of replies (`docs/reference/methods.md`).
 
 mod bursts;
 

@@ -1,6 +1,7 @@
 //! The statistics on real histories: Facebook pages of Thai retailers, and one large Twitter account.
 //!
-//! `cargo xtask test --full -p analytics --lib backtest -- --nocapture` prints the figures in `docs/analytics.md`.
+//! `cargo xtask test --full -p analytics --lib backtest -- --nocapture` prints the figures in
+//! `docs/reference/methods.md`.
 
 use std::collections::BTreeMap;
 

@@ -1,6 +1,7 @@
 //! The error rates on seeded histories whose truth is known.
 //!
-//! `cargo xtask test --full -p analytics --lib simulation -- --nocapture` prints the figures in `docs/analytics.md`.
+//! `cargo xtask test --full -p analytics --lib simulation -- --nocapture` prints the figures in
+//! `docs/reference/methods.md`.
 
 use std::f64::consts::TAU;
 

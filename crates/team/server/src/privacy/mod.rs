@@ -1,4 +1,4 @@
-//! Export, erasure and retention (`docs/privacy.md`).
+//! Export, erasure and retention (`docs/server/privacy.md`).
 
 mod account;
 mod export;

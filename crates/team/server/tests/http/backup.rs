@@ -96,7 +96,7 @@ async fn a_server_goes_on_from_a_copy_that_was_made_while_people_worked() {
 }
 
 /// What operators read.
-const GUIDE: &str = include_str!("../../../../../docs/operations.md");
+const GUIDE: &str = include_str!("../../../../../docs/server/install.md");
 
 fn succeeds(done: Output) {
     assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));

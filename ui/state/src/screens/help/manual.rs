@@ -19,7 +19,7 @@ pub static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
         "inbox-replies.md",
         "inbox-sorting.md",
         "inbox-data.md",
-        "networks.md",
+        "reference/networks.md",
         "post-options.md",
         "services.md",
         "remote-scheduling.md",
@@ -40,22 +40,14 @@ pub static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
         "website.md",
         "ask.md",
         "automations.md",
-        "server.md",
         "publisher.md",
         "machine-backup.md",
         "alarms.md",
         "phone.md",
-        "white-label.md",
-        "single-sign-on.md",
-        "provisioning.md",
-        "plans.md",
         "proxy.md",
         "backup.md",
-        "upgrading.md",
         "plugin-catalogue.md",
-        "privacy.md",
-        "command-line.md",
-        "mcp.md"
+        "privacy.md"
     ];
     sources.into_iter().map(|(file, source)| Page::read(file, source)).collect()
 });
@@ -129,7 +121,11 @@ fn anchor(title: &str) -> String {
 /// Where a link on page `from` leads. `None` for anything that isn't shipped.
 pub fn resolve(from: usize, link: &str) -> Option<Place> {
     let (file, fragment) = link.split_once('#').unwrap_or((link, ""));
-    let page = if file.is_empty() { from } else { PAGES.iter().position(|page| page.file == file)? };
+    let page = if file.is_empty() {
+        from
+    } else {
+        PAGES.iter().position(|page| page.file.rsplit('/').next() == Some(file))?
+    };
     let section = PAGES.get(page)?.sections.iter().position(|section| section.anchor == fragment);
     Some(Place { page, section: section.unwrap_or(0) })
 }
