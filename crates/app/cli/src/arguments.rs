@@ -81,7 +81,11 @@ pub enum Task {
     #[command(subcommand)]
     Plugin(crate::plugin::Task),
     /// List all commands and what they read or change, as JSON
-    Commands,
+    Commands {
+        /// Print them by topic as Markdown, with what each does and its fields
+        #[arg(long)]
+        markdown: bool,
+    },
     /// Print the JSON Schema of a command's request
     Describe {
         /// The command's name, as listed by `sendoff commands`

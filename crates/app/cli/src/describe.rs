@@ -14,10 +14,14 @@ pub fn run(command: &str) -> Outcome {
 }
 
 pub fn schema(command: &str) -> Option<Value> {
-    let mut all: Value = serde_json::from_str(SCHEMAS).unwrap_or_default();
-    let mut schema = all.get_mut(command)?.take();
+    let mut schema = schemas().get_mut(command)?.take();
     add_values(&mut schema);
     Some(schema)
+}
+
+/// Every schema by its command's name, without the values that [`schema`] adds.
+pub fn schemas() -> Value {
+    serde_json::from_str(SCHEMAS).unwrap_or_default()
 }
 
 /// Macros define the networks, scopes and events, so the build script leaves a mark in place of their names.

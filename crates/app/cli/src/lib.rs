@@ -15,6 +15,7 @@ mod outcome;
 mod plugin;
 mod post;
 mod publish;
+mod reference;
 mod reply;
 mod serve;
 mod session;
@@ -67,7 +68,8 @@ async fn run(arguments: Arguments) -> Outcome {
         Task::Media(task) => media::run(place, ask_passphrase, task).await,
         Task::Verify(arguments) => verify::run(place, ask_passphrase, arguments).await,
         Task::Plugin(task) => plugin::run(task).await,
-        Task::Commands => call::list(),
+        Task::Commands { markdown: false } => call::list(),
+        Task::Commands { markdown: true } => Outcome::Reply(reference::markdown()),
         Task::Describe { command } => describe::run(&command),
         Task::Completions { shell } => completions::run(shell),
         Task::Call { command, request, persona } => {

@@ -38,6 +38,7 @@ pub enum PublishedBy {
     Publisher { name: String, here: bool },
 }
 
+/// All accounts, with their status.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListAccounts {}
@@ -57,8 +58,7 @@ pub struct ConnectWithPassword {
     pub reconnect: Option<AccountId>,
 }
 
-/// Adds an account that a person serves by hand: posts for it are checked, planned and kept like all others, and at their time
-/// the person is told to post them.
+/// Adds a manual account. Its posts are checked and scheduled as usual, and the user is reminded to post them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AddByHand {
@@ -88,7 +88,7 @@ pub enum ComeBack {
     Loopback,
 }
 
-/// Begins a sign-in in the system's browser, which is opened.
+/// Opens a network's sign-in in the browser.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct StartConnect {
@@ -120,6 +120,7 @@ pub struct ConnectFlow {
     pub expires_at: Timestamp,
 }
 
+/// The state of a sign-in that `start_connect` began.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ConnectProgress {
@@ -151,7 +152,7 @@ pub struct AccountChoice {
     pub name: String,
 }
 
-/// Connects these of the pages or channels that a sign-in brought.
+/// Connects the chosen pages or channels of a sign-in.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ChooseAccounts {
@@ -159,6 +160,7 @@ pub struct ChooseAccounts {
     pub ids: Vec<String>,
 }
 
+/// Cancels a sign-in that `start_connect` began.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CancelConnect {
@@ -172,6 +174,7 @@ pub struct CheckAccount {
     pub account: AccountId,
 }
 
+/// Sets how late a post may still be sent to an account.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SetGrace {

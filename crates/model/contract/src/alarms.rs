@@ -44,6 +44,7 @@ pub struct SetAlarms {
     pub heartbeat_url: Option<Secret>,
 }
 
+/// The alarm channels and the heartbeat.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct GetAlarms {

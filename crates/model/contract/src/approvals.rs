@@ -14,6 +14,7 @@ use crate::many::Left;
 use crate::posts::PostLine;
 use crate::rows::{Gathered, Known, Row, Written, instant};
 
+/// The organisation's approval chains.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListChains {}
@@ -26,7 +27,7 @@ pub struct Chains {
     pub may_manage: bool,
 }
 
-/// Makes a chain, or writes the whole of one; `read` is the version that the writer started from.
+/// Adds or replaces an approval chain. `read` is the version that the edit started from.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SaveChain {
@@ -42,6 +43,7 @@ pub struct ChainSaved {
     pub undo: Option<u64>,
 }
 
+/// Deletes an approval chain.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DeleteChain {
@@ -49,7 +51,7 @@ pub struct DeleteChain {
     pub read: u32,
 }
 
-/// Where a post stands with those who have to agree; of one that nobody signed off yet: who would be asked.
+/// A post's approval status. Before sign-off, who would be asked.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetApproval {
@@ -121,6 +123,7 @@ pub struct SaidView {
     pub current: bool,
 }
 
+/// What the Approvals screen lists.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListApprovals {}
@@ -213,6 +216,7 @@ impl<'de> Deserialize<'de> for Approvals {
     }
 }
 
+/// A summary of what waits for your approval.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetToApprove {}
@@ -254,7 +258,7 @@ pub struct Looked {
     pub read: u32,
 }
 
-/// Says the same about each of these.
+/// Gives the same review decision on each of these posts.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ReviewPosts {
@@ -278,14 +282,14 @@ pub struct Reviewed {
     pub undo: Option<u64>,
 }
 
-/// Takes the own word about a post back.
+/// Withdraws your decision on a post.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct WithdrawReview {
     pub post: PostId,
 }
 
-/// Until then somebody else decides in place of whoever asks, where a chain asks for them by name.
+/// Names a deputy who decides for you until a given time, where a chain asks for you by name.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GoAway {
@@ -293,7 +297,7 @@ pub struct GoAway {
     pub deputy: PersonId,
 }
 
-/// Ends that now.
+/// Ends your absence now.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ComeBack {}

@@ -188,6 +188,7 @@ pub struct ProposalAccepted {
     pub not_scheduled: Option<ApiError>,
 }
 
+/// Dismisses a change that the assistant proposed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DismissProposal {

@@ -116,6 +116,7 @@ pub struct Progress {
     pub text: String,
 }
 
+/// Cancels a running job of the assistant.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct CancelModelJob {

@@ -79,6 +79,7 @@ pub struct CancelBackup {}
 #[serde(deny_unknown_fields)]
 pub struct ChooseBackupFolder {}
 
+/// Where backups go, and how the last one went.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetBackupStatus {}

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// Reads the page behind a link and answers the card that it makes.
+/// Fetches a page and returns its link preview.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ReadCard {

@@ -3,15 +3,14 @@
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-/// Takes back the change with this number. It must be one of [`Changes`]: one that is done, or one that was taken back and is
-/// then done again.
+/// Undoes the change with this number from `list_changes`, or redoes it if it was undone.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Undo {
     pub undo: u64,
 }
 
-/// What this person changed in the last hour and can still take back, or do again.
+/// Your changes of the last hour that can still be undone or redone.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListChanges {}

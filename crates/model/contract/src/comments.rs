@@ -22,7 +22,7 @@ pub struct CommentView {
     pub of_guest: bool,
 }
 
-/// Says something about a post, or answers what was said.
+/// Adds a comment to a post, or a reply to a comment.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AddComment {
@@ -39,6 +39,7 @@ pub struct CommentAdded {
     pub undo: Option<u64>,
 }
 
+/// Changes a comment's text.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EditComment {
@@ -46,13 +47,14 @@ pub struct EditComment {
     pub text: String,
 }
 
+/// Deletes a comment.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DeleteComment {
     pub comment: CommentId,
 }
 
-/// Settles a comment with all its answers, or takes it up again.
+/// Resolves or reopens a comment with its replies.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ResolveComment {

@@ -4,7 +4,7 @@ use domain::entry::{Entry, EntryText};
 use domain::id::EntryId;
 use serde::{Deserialize, Serialize};
 
-/// Adds an entry, or changes the one that is named.
+/// Adds a calendar note, or edits the one that `entry` names.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SaveEntry {
@@ -21,6 +21,7 @@ pub struct EntrySaved {
     pub undo: Option<u64>,
 }
 
+/// Deletes a calendar note.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DeleteEntry {

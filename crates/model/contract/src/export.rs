@@ -16,7 +16,7 @@ pub enum ExportFormat {
     Calendar,
 }
 
-/// Writes the posts of a filter into the folder for documents.
+/// Exports the posts that match a filter to the documents folder.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ExportPosts {

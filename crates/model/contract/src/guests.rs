@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-/// Adds somebody who has no account. When a chain needs their word, they get a mail with a link.
+/// Adds a reviewer who has no account. When a chain needs their decision, they get a link by email.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AddGuest {
@@ -19,7 +19,7 @@ pub struct AddGuest {
     pub personas: Option<Vec<PersonaId>>,
 }
 
-/// Where guests get their mails, for those who manage members.
+/// The guests and their email addresses. For those who manage members.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListGuests {}
@@ -30,7 +30,7 @@ pub struct Guest {
     pub email: String,
 }
 
-/// What guests were sent about a post and can still follow, newest first.
+/// A post's review links that still work, newest first.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListGuestLinks {
@@ -55,7 +55,7 @@ pub struct GuestLink {
     pub opened_at: Option<Timestamp>,
 }
 
-/// Mails a guest a new link to what the post says now; the last one is good no more.
+/// Emails a guest a new link to the post's current content. The previous link stops working.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AskGuest {
@@ -63,7 +63,7 @@ pub struct AskGuest {
     pub person: PersonId,
 }
 
-/// Takes a link back.
+/// Revokes a guest's review link.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RevokeGuestLink {
@@ -134,7 +134,7 @@ pub enum AuditFormat {
     Document,
 }
 
-/// Writes all of it into the folder for documents.
+/// Exports the whole audit log to the documents folder.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ExportAudit {

@@ -6,7 +6,7 @@ use domain::post::PostStatus;
 use jiff::civil::{Date, Time};
 use serde::{Deserialize, Serialize};
 
-/// The whole board.
+/// The board of ideas, with its columns.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetIdeas {}
@@ -97,13 +97,14 @@ pub struct MoveIdea {
     pub before: Option<IdeaId>,
 }
 
+/// Deletes an idea.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DeleteIdea {
     pub idea: IdeaId,
 }
 
-/// Makes a draft of an idea, for a persona and its accounts. Both know each other from then on.
+/// Creates a draft from an idea, for a persona and its accounts, and links the two.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DraftIdea {

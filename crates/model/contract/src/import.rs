@@ -107,7 +107,7 @@ impl Columns {
     }
 }
 
-/// Reads a file and says what would come in. Writes nothing, and asks nobody for the files that it names.
+/// Shows what a file would import. It changes nothing and downloads nothing.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PreviewImport {
@@ -293,8 +293,8 @@ pub enum RowProblem {
     },
 }
 
-/// Fetches the files that the rows without problems name, then brings these rows in, in one step that one undo takes back. The files
-/// stay in the library.
+/// Imports the rows that have no problems and downloads their files. One undo removes the posts, and the files stay in
+/// the library.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ImportPosts {

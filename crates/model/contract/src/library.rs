@@ -35,6 +35,7 @@ pub enum MediaSort {
     MostUsed,
 }
 
+/// The library's files that match a filter.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListMedia {
@@ -84,14 +85,15 @@ pub struct Shelf {
     pub files: u32,
 }
 
+/// One file of the library.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetMedia {
     pub media: MediaId,
 }
 
-/// Asks the server of the organisation for an address at which anybody can fetch a file for an hour: a network that takes no uploads, or
-/// the phone that a post is made from. The organisation's log says who asked.
+/// Asks the team server for a public URL of a file, valid for an hour, for a network or a phone to fetch. The audit log
+/// records who asked.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ShareMedia {
@@ -130,8 +132,8 @@ pub struct MediaUse {
     pub due_at: Option<Timestamp>,
 }
 
-/// Reads a file for the library: decoded within limits, turned upright, encoded anew, and stored under its hash. It stands in
-/// the library when [`AddMedia`] says so.
+/// Decodes an image within the limits, turns it upright, re-encodes it and stores it under its hash. `add_media` then
+/// puts it in the library.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ReadMedia {
@@ -161,8 +163,8 @@ pub struct AddMedia {
     pub folder: String,
 }
 
-/// Makes an image of a stored one: a part of it, smaller, lighter, of another type. The result stands in the library and takes over
-/// name, description, folder and tags; the very same image is not stored twice. Of an animation nothing is made.
+/// Adds a cropped, resized or converted copy of an image to the library, with its name, alt text, folder and tags. An
+/// identical image isn't stored twice. Animations are refused.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FitImage {
@@ -178,6 +180,7 @@ pub struct ImageFitted {
     pub undo: Option<u64>,
 }
 
+/// Changes a file's name, alt text, folder and tags.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EditMedia {

@@ -61,6 +61,7 @@ pub struct WorkspaceTakenBack {
     pub missing_files: Vec<String>,
 }
 
+/// The always-on machines that this computer is paired with.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetMachines {}

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::media_host::SaveBucket;
 use crate::vault::Secret;
 
+/// The state of the always-on machine's backups.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetMachineBackup {}
@@ -27,6 +28,7 @@ pub struct SetUpMachineBackups {
     pub keep_days: Option<u32>,
 }
 
+/// Turns the always-on machine's backups off.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TurnOffMachineBackups {}

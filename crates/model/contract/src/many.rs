@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::error::ApiError;
 
-/// Does this to all of these posts that let it, at most [`PostsChange::POSTS_MAX`], as one change that is taken back as one.
-/// Refused only if none lets it.
+/// Applies one change to many posts, with one undo. It skips posts that don't allow it, and fails only if none does.
+/// The limit is `PostsChange::POSTS_MAX`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ChangePosts {
@@ -15,7 +15,7 @@ pub struct ChangePosts {
     pub change: PostsChange,
 }
 
-/// What [`ChangePosts`] would answer. Nothing is changed, and it isn't an error if no post would be.
+/// What `change_posts` would answer. Nothing is changed, and it isn't an error if no post would be.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PreviewPostsChange {

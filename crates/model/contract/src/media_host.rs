@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::vault::Secret;
 
+/// Where files are put for networks that fetch them from a URL.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetMediaHost {}
@@ -46,6 +47,7 @@ pub struct SaveBucket {
     pub public_url: String,
 }
 
+/// Forgets the S3 bucket that `save_bucket` saved.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ForgetBucket {}

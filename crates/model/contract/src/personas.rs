@@ -15,11 +15,12 @@ pub struct PersonaView {
     pub open_posts: u32,
 }
 
+/// All personas.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListPersonas {}
 
-/// Adds a persona (`persona: None`) or writes it anew.
+/// Adds a persona, or edits the one that `persona` names.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SavePersona {
@@ -30,6 +31,7 @@ pub struct SavePersona {
     pub base: Option<PersonaText>,
 }
 
+/// Deletes a persona.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DeletePersona {
@@ -73,6 +75,7 @@ pub struct GetPersonaBrand {
     pub persona: PersonaId,
 }
 
+/// Saves a persona's brand.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SavePersonaBrand {

@@ -98,12 +98,12 @@ pub struct BillingPortal {
     pub url: String,
 }
 
-/// Blank if nobody has set it.
+/// The organisation's brand. Blank if nobody has set it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetBrand {}
 
-/// A blank one removes the branding.
+/// Saves the organisation's brand. A blank one removes the branding.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SaveBrand {

@@ -152,6 +152,7 @@ pub struct RemovePlugin {
     pub plugin: String,
 }
 
+/// Enables or disables a plug-in.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EnablePlugin {

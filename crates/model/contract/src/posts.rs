@@ -57,7 +57,7 @@ pub struct Filter {
     pub audiences: Vec<domain::id::DocumentId>,
 }
 
-/// What posts are sorted by, those of most posts first.
+/// All labels, the most used first.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListLabels {
@@ -73,7 +73,7 @@ pub struct Label {
     pub posts: u64,
 }
 
-/// How many posts stand in each state; one without posts is left out.
+/// The number of posts in each state. States without posts are left out.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CountPosts {}
@@ -89,6 +89,7 @@ pub struct Trouble {
     pub profile_url: String,
 }
 
+/// What the Today screen shows.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetToday {}
@@ -130,6 +131,7 @@ pub struct DayCount {
     pub posts: u32,
 }
 
+/// One page of the posts that match a filter.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListPosts {
@@ -173,8 +175,8 @@ pub struct SnippetPart {
     pub hit: bool,
 }
 
-/// Other posts that say the same to an account of this one within a day of it: readers mind, and some networks refuse it. None once
-/// the post is out.
+/// Other posts with the same text for the same account within a day, which some networks refuse. Empty once the post is
+/// published.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FindRepeats {
@@ -196,6 +198,7 @@ pub struct Repeat {
     pub at: Timestamp,
 }
 
+/// One post with its draft and deliveries.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetPost {
@@ -216,7 +219,7 @@ pub struct PostView {
     pub idea: Option<IdeaText>,
 }
 
-/// Every state of a post that was kept, the newest first.
+/// A post's saved versions, newest first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListVersions {
@@ -276,7 +279,7 @@ pub enum Mark {
     Edited,
 }
 
-/// What a version said; the newest where `entry` is none.
+/// The content of a version. Without `entry`, the newest.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetVersion {
@@ -284,7 +287,7 @@ pub struct GetVersion {
     pub entry: Option<Entry>,
 }
 
-/// Makes what an older version said the newest one.
+/// Restores an older version as the newest one.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RestoreVersion {
@@ -294,6 +297,7 @@ pub struct RestoreVersion {
     pub entry: Entry,
 }
 
+/// Creates a draft.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CreatePost {
@@ -309,7 +313,7 @@ pub struct Written {
     pub undo: Option<u64>,
 }
 
-/// Writes the whole draft; `read` is the version that was read before typing.
+/// Replaces a post's draft. `read` is the version that the edit started from.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EditDraft {
@@ -335,13 +339,14 @@ pub struct JoinThread {
     pub accounts: Vec<AccountId>,
 }
 
+/// Moves a post to the trash. What is published stays on its networks.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DeletePost {
     pub post: PostId,
 }
 
-/// Sets the time and signs off what stands there.
+/// Sets a post's time and signs off its current content.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SchedulePost {
@@ -350,7 +355,7 @@ pub struct SchedulePost {
     pub when: When,
 }
 
-/// Schedules for this moment.
+/// Signs a post off and schedules it for now.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PublishNow {
@@ -358,6 +363,7 @@ pub struct PublishNow {
     pub read: u32,
 }
 
+/// Signs off a post's current content, for example after an edit.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SignOff {
@@ -365,13 +371,14 @@ pub struct SignOff {
     pub read: u32,
 }
 
+/// Turns a scheduled post back into a draft.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct UnschedulePost {
     pub post: PostId,
 }
 
-/// Takes an image in: decoded, turned upright, freed of location and camera data, stored under its hash.
+/// Adds an image for a post. It is turned upright, stripped of location and camera data, and stored under its hash.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ImportImage {
@@ -399,6 +406,7 @@ pub enum ImageSize {
     Full,
 }
 
+/// A stored image in the given size.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetImage {

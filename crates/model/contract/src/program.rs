@@ -202,10 +202,12 @@ pub struct Saved {
     pub undo: Option<u64>,
 }
 
+/// The version, the settings, the user's name and the state of the vault.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetProgram {}
 
+/// Sets the user's name.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct NamePerson {
@@ -241,6 +243,7 @@ impl From<ChangeSettings> for SettingsRequest {
     }
 }
 
+/// Ends the first-start steps.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FinishWelcome {
@@ -249,7 +252,7 @@ pub struct FinishWelcome {
     pub encrypt: bool,
 }
 
-/// Opens the sample profile beside the own one, making it first if need be.
+/// Opens the sample workspace, and creates it first if needed.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct OpenSample {
@@ -267,7 +270,7 @@ pub enum SampleKind {
     Stress,
 }
 
-/// Goes back to the own profile.
+/// Goes back to the personal workspace.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LeaveSample {
@@ -282,8 +285,8 @@ pub struct OpenLink {
     pub url: String,
 }
 
-/// Writes everything that the person made into a folder: a JSON document, the versions of all posts, and the files of the library. No
-/// credential is part of it.
+/// Exports the workspace to a folder: a JSON document, every version of every post, and the library's files. It has no
+/// credentials.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ExportAll {}

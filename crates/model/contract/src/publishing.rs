@@ -26,6 +26,7 @@ pub struct Delivery {
     pub organisation: Option<OrganisationId>,
 }
 
+/// A delivery's log.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetJobLog {
@@ -52,6 +53,7 @@ pub struct JobLogEntry {
     pub detail: String,
 }
 
+/// Decides what happens to a delivery that waits for the user, such as a missed, failed or unconfirmed one.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DecideJob {
@@ -67,7 +69,7 @@ pub struct JobDecided {
     pub found: bool,
 }
 
-/// Writes the images of what a person posts by hand into a folder of their own, to be picked up from there.
+/// Saves the images of a manual delivery in a folder of their own.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SaveImages {

@@ -50,7 +50,7 @@ pub struct FreeSlot {
     pub at: Timestamp,
 }
 
-/// The next free times, by time, of all queues that take a post of this persona to these accounts.
+/// The next free times in the queues for this persona and these accounts, earliest first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct NextSlots {

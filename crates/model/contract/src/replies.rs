@@ -92,6 +92,7 @@ pub enum ReplyDecision {
     MarkAsSent,
 }
 
+/// Decides what happens to a reply that wasn't sent or isn't confirmed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DecideReply {
@@ -112,6 +113,7 @@ pub struct ReplyList {
     pub replies: Vec<ReplyView>,
 }
 
+/// Whether a conversation can be answered, and the saved draft of the reply.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetReplyForm {
@@ -156,6 +158,7 @@ pub struct ReplyDraft {
     pub images: Vec<Image>,
 }
 
+/// Saves an unsent reply to a conversation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SaveReplyDraft {

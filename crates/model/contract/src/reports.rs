@@ -116,6 +116,7 @@ pub struct ReportPresetSaved {
     pub undo: Option<u64>,
 }
 
+/// Deletes a report preset.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DeleteReportPreset {

@@ -40,8 +40,7 @@ pub struct PlannedPlace {
     pub mark: ClockMark,
 }
 
-/// Schedules a post and signs it off, with a post like it at each time that the rule leads to. One that is part of a series
-/// already ends that series there.
+/// Signs a post off and repeats it by a rule. If it is already in a series, that series ends here.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RepeatPost {
@@ -62,7 +61,7 @@ pub struct SeriesWritten {
     pub posts: u32,
 }
 
-/// Signs off what this post of a series says, and all that follow say it too, those that were changed by themselves excepted.
+/// Signs off this post of a series and copies its content to the later ones, except those that were edited separately.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EditSeries {
@@ -87,7 +86,7 @@ pub struct SeriesStopped {
     pub undo: Option<u64>,
 }
 
-/// The series that are not over, the one whose next post comes first at the top.
+/// The recurring posts that haven't ended, the next one first.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListSeries {}

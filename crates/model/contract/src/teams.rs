@@ -72,7 +72,7 @@ impl TeamLine {
     }
 }
 
-/// Begins a sign-in at a server for teams in the system's browser, which is opened.
+/// Opens a team server's sign-in in the browser.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct StartTeamSignIn {
@@ -82,6 +82,7 @@ pub struct StartTeamSignIn {
     pub come_back: Option<ComeBack>,
 }
 
+/// The state of a sign-in that `start_team_sign_in` began.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TeamSignInProgress {
@@ -98,6 +99,7 @@ pub enum TeamSignIn {
     Failed { error: ApiError },
 }
 
+/// Cancels a sign-in that `start_team_sign_in` began.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CancelTeamSignIn {
@@ -124,7 +126,7 @@ pub struct OpenAccount {
 #[serde(deny_unknown_fields)]
 pub struct ProveFactor {}
 
-/// Founds an organisation, and opens it. Needs the server.
+/// Creates an organisation and opens it. Needs the server.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FoundTeam {
@@ -133,7 +135,7 @@ pub struct FoundTeam {
     pub name: String,
 }
 
-/// Follows an invitation, and opens the organisation. Needs the server.
+/// Accepts an invitation and opens the organisation. Needs the server.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct JoinTeam {
@@ -148,7 +150,7 @@ pub struct TeamOpened {
     pub organisation: OrganisationId,
 }
 
-/// Opens the profile of an organisation; `None`: the own one.
+/// Opens an organisation's workspace or, without one, the personal workspace.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OpenTeam {
@@ -163,7 +165,7 @@ pub struct LeaveTeam {
     pub only_here: bool,
 }
 
-/// The open organisation; `None` in the own profile.
+/// The open organisation, or `null` in the personal workspace.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetTeam {}
@@ -311,6 +313,7 @@ pub enum Settle {
     Discard,
 }
 
+/// Decides what happens to a change that the server refused.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SettleRefused {
@@ -344,11 +347,12 @@ pub struct Unsent {
     pub made_at: Timestamp,
 }
 
-/// Exchanges now, instead of when the time has come; files that the server refused as well.
+/// Syncs now, and retries files that the server refused.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SyncNow {}
 
+/// Renames the open organisation.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RenameTeam {
@@ -368,7 +372,7 @@ pub struct ChangeMember {
     pub view_only: BTreeSet<PersonaId>,
 }
 
-/// Makes a role of the organisation's own, or writes the whole of one.
+/// Adds or replaces a custom role.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SaveRole {
@@ -379,7 +383,7 @@ pub struct SaveRole {
     pub permissions: BTreeSet<Permission>,
 }
 
-/// Takes a role out that no member has and no chain asks for.
+/// Deletes a custom role that no member and no approval chain uses.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DeleteRole {
@@ -393,7 +397,7 @@ pub struct RemoveMember {
     pub person: PersonId,
 }
 
-/// Invitations of the open organisation that nobody has followed yet. Needs the server.
+/// The open organisation's pending invitations. Needs the server.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListInvitations {}
@@ -428,7 +432,7 @@ pub struct Invite {
     pub anyone_with_link: bool,
 }
 
-/// Needs the server.
+/// Revokes an invitation. Needs the server.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RevokeInvitation {
@@ -452,7 +456,7 @@ pub struct DeviceView {
     pub current: bool,
 }
 
-/// Needs the server.
+/// Renames one of your signed-in computers. Needs the server.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RenameDevice {
@@ -469,7 +473,7 @@ pub struct RevokeDevice {
     pub id: Uuid,
 }
 
-/// Somebody has read what came of two changes of one draft ([`domain::post::Merge`]).
+/// Dismisses the notice that two edits of a draft were merged.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SettleMerge {
@@ -477,8 +481,8 @@ pub struct SettleMerge {
     pub read: u32,
 }
 
-/// The window shows a post of the open organisation, or not any more. Said again every [`Attend::AGAIN_S`] seconds as long as it does; who
-/// else has the post open hears of it. Nothing in the own profile.
+/// Tells the team that a post is open here, or no longer. Repeat it every `Attend::AGAIN_S` seconds. It does nothing in
+/// the personal workspace.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Attend {
@@ -490,7 +494,7 @@ impl Attend {
     pub const AGAIN_S: u32 = 10;
 }
 
-/// Who else has a post open right now, in the order of their names. Nobody while the server tells nothing.
+/// Who else has a post open now, by name. Empty while the server's events aren't arriving.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListPresent {
@@ -532,7 +536,7 @@ pub struct Brought {
     pub left: Vec<Left>,
 }
 
-/// Takes back what [`BringToTeam`] did, as far as nobody has worked on it since. Files and personas stay in the organisation.
+/// Undoes `bring_to_team` for the posts that nobody has worked on since. Files and personas stay in the organisation.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TakeBackFromTeam {
@@ -562,11 +566,12 @@ pub struct PublisherView {
     pub accounts: u32,
 }
 
+/// The organisation's team publishers.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListPublishers {}
 
-/// Lets others entrust their accounts to this computer, which had better be always on; again gives it another name.
+/// Makes this computer a team publisher that accounts can be assigned to, or renames it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OfferPublishing {
@@ -574,15 +579,15 @@ pub struct OfferPublishing {
     pub name: String,
 }
 
-/// Takes a publisher out to which nothing is entrusted any more.
+/// Removes a team publisher that has no accounts assigned.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EndPublishing {
     pub publisher: PublisherId,
 }
 
-/// Hands the sign-in of an account to a publisher, which alone publishes there from then on. Connecting the account anew takes it back.
-/// Needs the server.
+/// Assigns an account and its login to a team publisher, which alone publishes there from then on. Reconnecting the
+/// account takes it back. Needs the server.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EntrustAccount {

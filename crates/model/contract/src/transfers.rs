@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// How far the export or the import is that this window began last.
+/// The progress of the last export or import that this window started.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TransferProgress {}
@@ -15,7 +15,7 @@ pub struct TransferState {
     pub all: u32,
 }
 
-/// Stops what this window has begun; nothing stays of it.
+/// Cancels that export or import. Nothing of it is kept.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CancelTransfer {}

@@ -121,6 +121,7 @@ pub struct TrendSourceSaved {
     pub undo: Option<u64>,
 }
 
+/// Deletes a trend source.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DeleteTrendSource {

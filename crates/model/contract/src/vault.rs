@@ -66,6 +66,7 @@ pub enum Protection {
     },
 }
 
+/// Creates the vault that holds logins. The reply is its recovery key.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct CreateVault {
     pub protection: Protection,
@@ -95,6 +96,7 @@ pub struct Protected {
     pub alone: bool,
 }
 
+/// Confirms that the user has kept the recovery key.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ConfirmRecoveryKey {
@@ -128,7 +130,7 @@ pub struct RecoverVault {
     pub protection: Protection,
 }
 
-/// Makes a new vault in the place of one that nothing opens any more: its file is set aside, and all accounts are to be reconnected.
+/// Replaces a vault that can't be opened any more. Its file is set aside, and all accounts have to be reconnected.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ReplaceVault {

@@ -60,6 +60,7 @@ pub struct VideoEdited {
     pub undo: Option<u64>,
 }
 
+/// A video's subtitles.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetSubtitles {

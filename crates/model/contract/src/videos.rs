@@ -5,7 +5,7 @@ use domain::media::Media;
 use domain::text::film::VideoRoom;
 use serde::{Deserialize, Serialize};
 
-/// Begins to take in a video. Its pieces follow ([`AppendVideo`]), then [`FinishVideo`].
+/// Starts adding a video. Send its chunks with `append_video`, then call `finish_video`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct BeginVideo {
@@ -23,7 +23,7 @@ pub struct VideoBegun {
     pub upload: u64,
 }
 
-/// A piece of a video, behind the ones before it. One that is there already may come again.
+/// Appends a chunk to a video. Repeating a chunk is harmless.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AppendVideo {
@@ -37,23 +37,23 @@ impl AppendVideo {
     pub const PIECE_MAX: usize = 4 * 1024 * 1024;
 }
 
-/// Looks through a video that is all there, takes camera and place out of it, and stores it under its hash. It stands in the
-/// library when [`AddMedia`](crate::library::AddMedia) says so.
+/// Checks a complete video, strips camera and location data, and stores it under its hash. `add_media` then puts it in
+/// the library.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FinishVideo {
     pub upload: u64,
 }
 
-/// Takes a video back, whether it is still coming or being looked through.
+/// Cancels adding a video, also while it is being checked.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AbandonVideo {
     pub upload: u64,
 }
 
-/// Codes a video anew so that it keeps within `room`, and puts what comes of it into the library, beside the one it is made of.
-/// Answers when it is done, which may take long.
+/// Re-encodes a video to fit `room`, and adds the copy to the library. The reply comes when it is done, which may take
+/// long.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EncodeVideo {
@@ -70,7 +70,7 @@ pub struct Encoded {
     pub media: Media,
 }
 
-/// How far a video is that is being coded anew.
+/// The progress of `encode_video`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EncodeProgress {
@@ -83,7 +83,7 @@ pub struct EncodeState {
     pub percent: Option<u32>,
 }
 
-/// Stops it; nothing stays of what was made.
+/// Cancels `encode_video`. Nothing of the copy is kept.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CancelEncode {

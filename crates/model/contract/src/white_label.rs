@@ -82,6 +82,7 @@ pub struct ClientLinkCreated {
     pub expires_at: Timestamp,
 }
 
+/// Revokes a client link.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RevokeClientLink {

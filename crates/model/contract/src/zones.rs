@@ -5,7 +5,7 @@ use jiff::Timestamp;
 use jiff::civil::DateTime;
 use serde::{Deserialize, Serialize};
 
-/// Scheduled posts whose wall-clock time leads to another instant by the time zone data of today than when it was chosen.
+/// Scheduled posts whose local time now means another instant, because the time zone's rules have changed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListZoneChanges {}

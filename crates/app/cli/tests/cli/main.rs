@@ -4,3 +4,4 @@
 mod describe;
 mod import;
 mod program;
+mod reference;
