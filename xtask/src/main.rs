@@ -10,6 +10,7 @@ mod dist;
 mod eval;
 mod install;
 mod isolation;
+mod manual;
 mod platforms;
 mod plugins;
 mod prerequisites;
@@ -72,9 +73,9 @@ enum Command {
         /// A short tour in this language, such as `german` or `pseudo`, which also lists clipped text
         #[arg(long, conflicts_with = "team")]
         language: Option<String>,
-        /// Only the README's, with this model's answer in the assistant
-        #[arg(long, num_args = 2, value_names = ["URL", "MODEL"], conflicts_with_all = ["team", "language"])]
-        readme: Vec<String>,
+        /// Only those of the README and the guide, into docs/pictures. With a model's URL and name, also the assistant's answer
+        #[arg(long, alias = "readme", num_args = 0..=2, value_names = ["URL", "MODEL"], conflicts_with_all = ["team", "language"])]
+        manual: Option<Vec<String>>,
         /// Take them in this engine instead of the real window
         #[arg(long)]
         engine: Option<suite::Engine>,
@@ -180,7 +181,9 @@ fn main() -> ExitCode {
         Command::Supervise(args) => supervise::run(&args),
         Command::Prepare => test::run(&test::Args::build_only()),
         Command::Data => counterparts::install_data(),
-        Command::Shots { team, language, readme, engine } => shots::run(team, language.as_deref(), &readme, engine),
+        Command::Shots { team, language, manual, engine } => {
+            shots::run(team, language.as_deref(), manual.as_deref(), engine)
+        }
         Command::Texts(args) => texts::run(&args),
         Command::Bench(args) if args.server => bench::server(),
         Command::Bench(args) => {

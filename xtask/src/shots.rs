@@ -3,13 +3,21 @@
 use crate::process::{cargo_dev, cargo_target, root, run as execute, step, target};
 use crate::session::Session;
 use crate::suite::Engine;
-use crate::{prerequisites, texts, ui};
-use anyhow::Result;
+use crate::{debian, prerequisites, texts, ui};
+use anyhow::{Result, ensure};
+use std::fs;
+use std::path::Path;
 use std::process::Command;
 
-pub fn run(only_team: bool, language: Option<&str>, readme: &[String], engine: Option<Engine>) -> Result<()> {
+const COMPRESSOR: &str = "pngquant";
+
+pub fn run(only_team: bool, language: Option<&str>, manual: Option<&[String]>, engine: Option<Engine>) -> Result<()> {
     if language == Some("pseudo") {
         texts::write_pseudo()?;
+    }
+    if let Some(model) = manual {
+        ensure!(model.len() != 1, "--manual takes a model's URL and its name, or neither");
+        debian::ensure(&[COMPRESSOR])?;
     }
     prerequisites::for_testing()?;
     ui::build(ui::Profile::Quick)?;
@@ -23,13 +31,25 @@ pub fn run(only_team: bool, language: Option<&str>, readme: &[String], engine: O
     let built = cargo_target()?.join("debug");
     let mut shots = Command::new(built.join("examples/shots"));
     shots.current_dir(root());
-    shots.args([built.join("sendoff-desktop"), built.join("sendoff"), folder]);
+    shots.args([built.join("sendoff-desktop"), built.join("sendoff"), folder.clone()]);
     shots.env("SENDOFF_PLUGINS", crate::plugins::build()?);
     shots.env("SENDOFF_INTERFACE", ui::dist()).envs(engine.map(Engine::variable));
     shots.args(only_team.then_some("team"));
-    if !readme.is_empty() {
-        shots.arg("readme").args(readme);
+    if let Some(model) = manual {
+        shots.arg("manual").args(model);
     }
     shots.envs(language.map(|language| ("SENDOFF_SHOTS_LANGUAGE", language)));
-    execute(session.within(&mut shots))
+    execute(session.within(&mut shots))?;
+    if manual.is_some() { compress(&folder, &root().join("docs/pictures")) } else { Ok(()) }
+}
+
+/// Help carries these pictures, and a palette makes each about a third of the size.
+fn compress(from: &Path, into: &Path) -> Result<()> {
+    for entry in fs::read_dir(from)? {
+        let entry = entry?;
+        let mut command = Command::new(COMPRESSOR);
+        command.args(["--force", "--strip", "--speed", "1", "--output"]).arg(into.join(entry.file_name()));
+        execute(command.arg(entry.path()))?;
+    }
+    Ok(())
 }

@@ -90,6 +90,7 @@ pub fn build(profile: Profile) -> Result<()> {
     let mut files = texts::for_window()?;
     collect(&glue, Path::new(""), &mut files)?;
     collect(&root().join("ui/assets"), Path::new("assets"), &mut files)?;
+    files.extend(crate::manual::for_window()?);
     let (html, mut sheet) = one_sheet(&html, |name| {
         fs::read_to_string(root().join("ui").join(name)).with_context(|| format!("ui/index.html names {name}"))
     })?;

@@ -10,6 +10,7 @@ mod features;
 mod files;
 mod layout;
 mod line_endings;
+mod links;
 mod messages;
 mod migrations;
 mod names;
@@ -18,7 +19,7 @@ mod texts;
 mod wire_names;
 mod words;
 
-use crate::process::{note, step};
+use crate::process::{note, root, step};
 use anyhow::{Result, bail};
 use files::Tracked;
 
@@ -44,6 +45,7 @@ pub fn run() -> Result<()> {
     report("texts", texts::check(&tracked));
     report("unused messages", messages::check(&tracked));
     report("layout", layout::check(&tracked));
+    report("links in the docs", links::check(&tracked, |path| root().join(path).exists()));
     report("wire names", wire_names::check(&tracked));
     report("migrations", migrations::check(&tracked, &migrations::History::read()?));
 

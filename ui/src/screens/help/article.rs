@@ -1,11 +1,14 @@
 //! Turns a page's Markdown into elements. No HTML string is involved, and HTML in the source is left out.
 
+use std::rc::Rc;
+
 use contract::program::OpenLink;
 use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
 
-use super::manual::{PAGES, Place, parse, resolve};
+use super::loading::use_manual;
+use super::manual::{Manual, Place, parse, picture};
 use crate::frame::context::{Toaster, use_toaster};
 
 pub fn heading_id(section: usize) -> String {
@@ -23,6 +26,7 @@ pub fn link(place: Place, onopen: &Callback<Place>, current: bool, label: Html) 
 
 #[derive(Properties, PartialEq)]
 pub struct ArticleProps {
+    pub manual: Rc<Manual>,
     pub page: usize,
     pub onopen: Callback<Place>,
 }
@@ -30,7 +34,7 @@ pub struct ArticleProps {
 #[component]
 pub fn Article(props: &ArticleProps) -> Html {
     let toaster = use_toaster();
-    let source = PAGES.get(props.page).map_or("", |page| page.source);
+    let source = props.manual.source(props.page);
     let mut writer = Writer { props, toaster: &toaster, headings: 0 };
     html! { <article class="help-article text" lang="en">{ writer.children(&mut parse(source), false) }</article> }
 }
@@ -45,11 +49,13 @@ pub struct ExcerptProps {
 #[component]
 pub fn Excerpt(props: &ExcerptProps) -> Html {
     let toaster = use_toaster();
-    let Some(Place { page, section }) = resolve(0, &props.link) else { return Html::default() };
-    let mut events = parse(PAGES.get(page).map_or("", |page| page.source));
+    let loading = use_manual();
+    let Some(manual) = loading.manual() else { return loading.placeholder() };
+    let Some(Place { page, section }) = manual.resolve(0, &props.link) else { return Html::default() };
+    let mut events = parse(manual.source(page));
     events.by_ref().filter(|event| matches!(event, Event::End(TagEnd::Heading(_)))).nth(section);
     let mut body = events.take_while(|event| !matches!(event, Event::Start(Tag::Heading { .. })));
-    let article = ArticleProps { page, onopen: Callback::noop() };
+    let article = ArticleProps { manual: Rc::clone(&manual), page, onopen: Callback::noop() };
     let mut writer = Writer { props: &article, toaster: &toaster, headings: 0 };
     html! { <div class="help-article text sm" lang="en">{ writer.children(&mut body, false) }</div> }
 }
@@ -62,10 +68,17 @@ struct Writer<'a> {
 
 impl Writer<'_> {
     /// Reads up to the end of the enclosing element.
-    fn children(&mut self, events: &mut dyn Iterator<Item = Event<'static>>, in_table_head: bool) -> Html {
+    fn children(&mut self, events: &mut dyn Iterator<Item = Event<'_>>, in_table_head: bool) -> Html {
         let mut nodes = Vec::new();
         while let Some(event) = events.next() {
             nodes.push(match event {
+                Event::Start(Tag::Image { dest_url, .. }) => {
+                    let alt: String = (&mut *events)
+                        .take_while(|event| !matches!(event, Event::End(TagEnd::Image)))
+                        .filter_map(|event| if let Event::Text(text) = event { Some(text.to_string()) } else { None })
+                        .collect();
+                    html! { <img src={picture(&dest_url)} {alt} loading="lazy" draggable="false" /> }
+                }
                 Event::Start(tag) => {
                     let children = self.children(events, matches!(tag, Tag::TableHead));
                     self.element(&tag, children, in_table_head)
@@ -112,9 +125,8 @@ impl Writer<'_> {
         element.into()
     }
 
-    /// A link to a page that isn't shipped stays plain text.
     fn link(&self, url: &str, label: Html) -> Html {
-        if let Some(place) = resolve(self.props.page, url) {
+        if let Some(place) = self.props.manual.resolve(self.props.page, url) {
             return link(place, &self.props.onopen, false, label);
         }
         if !url.starts_with("https://") {

@@ -1,6 +1,7 @@
 //! Help: the user's manual, which ships with the app and works offline.
 
 mod article;
+mod loading;
 
 use pulldown_cmark::HeadingLevel;
 use ui_state::screens::help::{SEARCH, manual};
@@ -8,7 +9,8 @@ use yew::prelude::*;
 
 pub use self::article::Excerpt;
 use self::article::{Article, heading_id, link};
-use self::manual::{PAGES, Place, search};
+use self::loading::use_manual;
+use self::manual::{Manual, Place};
 use crate::components::{Bar, Button, Look, TextInput};
 use crate::frame::context::{Bound, Offers, use_commands};
 use crate::i18n::use_texts;
@@ -20,6 +22,7 @@ const FIELD: &str = "help-search";
 pub fn HelpScreen() -> Html {
     let t = use_texts();
     let offers = use_context::<Offers>().unwrap_or_default();
+    let loading = use_manual();
     let query = use_state_eq(String::new);
     // a new value each time, so that a link to the section that was opened last scrolls back to it
     let opened = use_state(|| None::<(Place, f64)>);
@@ -37,11 +40,12 @@ pub fn HelpScreen() -> Html {
     };
 
     let here = opened.map(|(place, _)| place).unwrap_or_default();
-    let found = (!query.trim().is_empty()).then(|| search(&query));
+    let manual = loading.manual();
+    let found = manual.as_ref().filter(|_| !query.trim().is_empty()).map(|manual| manual.search(&query));
     let first = found.as_ref().and_then(|found| found.first()).map(|(place, ..)| *place);
     let onenter = first.map(|place| onopen.reform(move |()| place));
     let entries: Html = match &found {
-        None => contents(here.page, &onopen),
+        None => manual.as_ref().map(|manual| contents(manual, here.page, &onopen)).unwrap_or_default(),
         Some(found) => found
             .iter()
             .map(|(place, page, section)| {
@@ -50,6 +54,11 @@ pub fn HelpScreen() -> Html {
             })
             .collect(),
     };
+    let article = match manual.clone() {
+        Some(manual) => html! { <Article key={here.page} {manual} page={here.page} {onopen} /> },
+        None => loading.placeholder(),
+    };
+    let is_nothing_found = found.is_some() && first.is_none();
     let label = t.help.search_the_manual();
     html! {
         <>
@@ -59,11 +68,11 @@ pub fn HelpScreen() -> Html {
             <div class="help">
                 <nav class="help-contents" aria-label={t.help.contents()}>
                     <TextInput id={FIELD} {label} placeholder={label} value={(*query).clone()} oninput={query.setter().to_callback()} {onenter} />
-                    <p class="sm muted" role="status">if found.is_some() && first.is_none() { { t.help.nothing_found() } }</p>
+                    <p class="sm muted" role="status">if is_nothing_found { { t.help.nothing_found() } }</p>
                     <ul lang="en">{ entries }</ul>
                 </nav>
                 <div class="help-page" tabindex="0" role="group" aria-label={t.help.title()}>
-                    <Article key={here.page} page={here.page} {onopen} />
+                    { article }
                 </div>
             </div>
         </>
@@ -71,8 +80,8 @@ pub fn HelpScreen() -> Html {
 }
 
 /// Every page, and the chapters of the open one.
-fn contents(open: usize, onopen: &Callback<Place>) -> Html {
-    let pages = PAGES.iter().enumerate().map(|(index, page)| {
+fn contents(manual: &Manual, open: usize, onopen: &Callback<Place>) -> Html {
+    let pages = manual.pages.iter().enumerate().map(|(index, page)| {
         let chapters = page.sections.iter().enumerate().filter(|(_, section)| section.level == HeadingLevel::H2);
         let chapters = chapters.map(|(section, chapter)| {
             html! { <li>{ link(Place { page: index, section }, onopen, false, Html::from(chapter.title.clone())) }</li> }

@@ -94,6 +94,7 @@ fn media_type(name: &str) -> Option<&'static str> {
         "css" => "text/css; charset=utf-8",
         "json" => "application/json",
         "woff2" => "font/woff2",
+        "png" => "image/png",
         "svg" => "image/svg+xml",
         "md" | "txt" => "text/plain; charset=utf-8",
         _ => return None,

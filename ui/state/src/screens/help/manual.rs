@@ -1,66 +1,37 @@
-//! The pages of `docs/` that ship with the app: their sections, links and search.
-
-use std::sync::LazyLock;
+//! The manual's pages: their sections, links and search. `cargo xtask ui` writes them into the interface's folder `help`,
+//! and they are fetched when Help opens, so that they take no memory until then.
 
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd};
+use wasm_bindgen::prelude::*;
 
-macro_rules! pages {
-    ($($file:literal),+) => { [$(($file, include_str!(concat!("../../../../../docs/", $file)))),+] };
+/// A list of file names and their Markdown, in reading order.
+const PAGES: &str = "help/pages.json";
+
+#[wasm_bindgen]
+extern "C" {
+    type Fetched;
+
+    #[wasm_bindgen(catch, js_name = fetch)]
+    async fn fetch_file(path: &str) -> Result<JsValue, JsValue>;
+
+    #[wasm_bindgen(method, catch)]
+    async fn text(this: &Fetched) -> Result<JsValue, JsValue>;
 }
 
-pub static PAGES: LazyLock<Vec<Page>> = LazyLock::new(|| {
-    let sources = pages![
-        "user-guide.md",
-        "cards.md",
-        "editing.md",
-        "reposts.md",
-        "mentions.md",
-        "inbox.md",
-        "inbox-replies.md",
-        "inbox-sorting.md",
-        "inbox-data.md",
-        "reference/networks.md",
-        "post-options.md",
-        "services.md",
-        "remote-scheduling.md",
-        "import.md",
-        "campaigns.md",
-        "short-links.md",
-        "previews.md",
-        "video.md",
-        "analytics.md",
-        "reports.md",
-        "trends.md",
-        "listening.md",
-        "assistant.md",
-        "assistant-checks.md",
-        "week-plan.md",
-        "text-models.md",
-        "facts.md",
-        "website.md",
-        "ask.md",
-        "automations.md",
-        "publisher.md",
-        "machine-backup.md",
-        "alarms.md",
-        "phone.md",
-        "proxy.md",
-        "backup.md",
-        "plugin-catalogue.md",
-        "privacy.md"
-    ];
-    sources.into_iter().map(|(file, source)| Page::read(file, source)).collect()
-});
+#[derive(Debug, PartialEq, Eq)]
+pub struct Manual {
+    pub pages: Vec<Page>,
+}
 
-#[derive(Debug)]
+#[derive(Debug, PartialEq, Eq)]
 pub struct Page {
-    file: &'static str,
-    pub source: &'static str,
+    file: String,
+    pub source: String,
     /// One for each heading, in order. The first is the page's title.
     pub sections: Vec<Section>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, PartialEq, Eq)]
 pub struct Section {
     pub level: HeadingLevel,
     pub title: String,
@@ -81,9 +52,9 @@ pub fn parse(source: &str) -> Parser<'_> {
 }
 
 impl Page {
-    fn read(file: &'static str, source: &'static str) -> Self {
+    fn read(file: String, source: String) -> Self {
         let (mut sections, mut in_heading) = (Vec::<Section>::new(), false);
-        for event in parse(source) {
+        for event in parse(&source) {
             match (event, sections.last_mut()) {
                 (Event::Start(Tag::Heading { level, .. }), _) => {
                     sections.push(Section { level, title: String::new(), anchor: String::new(), text: String::new() });
@@ -98,7 +69,7 @@ impl Page {
                     if in_heading {
                         section.title.push_str(&text);
                     }
-                    section.text.push_str(&text.to_lowercase());
+                    section.text.push_str(&folded(&text));
                 }
                 (_, Some(section)) => section.text.push(' '),
                 (_, None) => {}
@@ -108,7 +79,7 @@ impl Page {
     }
 
     pub fn title(&self) -> &str {
-        self.sections.first().map_or(self.file, |section| &section.title)
+        self.sections.first().map_or(&self.file, |section| &section.title)
     }
 }
 
@@ -118,57 +89,98 @@ fn anchor(title: &str) -> String {
     kept.collect::<String>().to_lowercase().replace(' ', "-")
 }
 
-/// Where a link on page `from` leads. `None` for anything that isn't shipped.
-pub fn resolve(from: usize, link: &str) -> Option<Place> {
-    let (file, fragment) = link.split_once('#').unwrap_or((link, ""));
-    let page = if file.is_empty() {
-        from
-    } else {
-        PAGES.iter().position(|page| page.file.rsplit('/').next() == Some(file))?
-    };
-    let section = PAGES.get(page)?.sections.iter().position(|section| section.anchor == fragment);
-    Some(Place { page, section: section.unwrap_or(0) })
+fn file_name(path: &str) -> &str {
+    path.rsplit_once('/').map_or(path, |(_, name)| name)
 }
 
-/// The sections that contain every word of `query`. Those with all words in their title come first.
-pub fn search(query: &str) -> Vec<(Place, &'static Page, &'static Section)> {
-    let query = query.to_lowercase();
-    let has_all = |text: &str| query.split_whitespace().all(|word| text.contains(word));
-    let mut found = Vec::new();
-    for (page_index, page) in PAGES.iter().enumerate() {
-        let sections = page.sections.iter().enumerate().filter(|(_, section)| has_all(&section.text));
-        found.extend(sections.map(|(index, section)| (Place { page: page_index, section: index }, page, section)));
+/// The URL of a picture that a page shows.
+pub fn picture(path: &str) -> String {
+    format!("help/{}", file_name(path))
+}
+
+impl Manual {
+    pub async fn load() -> Option<Self> {
+        let response: Fetched = fetch_file(PAGES).await.ok()?.unchecked_into();
+        Self::read(&response.text().await.ok()?.as_string()?)
     }
-    found.sort_by_cached_key(|(_, _, section)| !has_all(&section.title.to_lowercase()));
-    found
+
+    fn read(json: &str) -> Option<Self> {
+        let pages: Vec<(String, String)> = serde_json::from_str(json).ok()?;
+        Some(Self { pages: pages.into_iter().map(|(file, source)| Page::read(file, source)).collect() })
+    }
+
+    pub fn source(&self, page: usize) -> &str {
+        self.pages.get(page).map_or("", |page| &page.source)
+    }
+
+    /// Where a link on page `from` leads. `None` for anything outside the manual.
+    pub fn resolve(&self, from: usize, link: &str) -> Option<Place> {
+        if link.contains("://") {
+            return None;
+        }
+        let (path, fragment) = link.split_once('#').unwrap_or((link, ""));
+        let file = file_name(path);
+        let page = if file.is_empty() { from } else { self.pages.iter().position(|page| page.file == file)? };
+        let section = self.pages.get(page)?.sections.iter().position(|section| section.anchor == fragment);
+        Some(Place { page, section: section.unwrap_or(0) })
+    }
+
+    /// The sections that contain every word of `query`. Those with all words in their title come first.
+    pub fn search(&self, query: &str) -> Vec<(Place, &Page, &Section)> {
+        let query = folded(query);
+        let has_all = |text: &str| query.split_whitespace().all(|word| text.contains(word));
+        let mut found = Vec::new();
+        for (page_index, page) in self.pages.iter().enumerate() {
+            let sections = page.sections.iter().enumerate().filter(|(_, section)| has_all(&section.text));
+            found.extend(sections.map(|(index, section)| (Place { page: page_index, section: index }, page, section)));
+        }
+        found.sort_by_cached_key(|(_, _, section)| !has_all(&folded(&section.title)));
+        found
+    }
+}
+
+/// A message that is pasted from the window has typographic apostrophes, and the manual has plain ones.
+fn folded(text: &str) -> String {
+    text.to_lowercase().replace('’', "'")
 }
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
 
+    fn manual() -> Manual {
+        let pages = json!([
+            ["start.md", "# Start\n\nA post didn't go out?\n\n## Logins\n\nThey are in the vault."],
+            ["networks.md", "# Networks\n\n## The vault\n\nIt is `locked`.\n\n### Set up X (paid)"],
+        ]);
+        Manual::read(&pages.to_string()).unwrap()
+    }
+
     #[test]
-    fn every_link_between_shipped_pages_finds_its_heading() {
-        let mut checked = 0;
-        for (from, page) in PAGES.iter().enumerate() {
-            for event in parse(page.source) {
-                let Event::Start(Tag::Link { dest_url, .. }) = event else { continue };
-                let (Some(place), Some((_, fragment))) = (resolve(from, &dest_url), dest_url.split_once('#')) else {
-                    continue;
-                };
-                assert_eq!(PAGES[place.page].sections[place.section].anchor, fragment, "{dest_url} in {}", page.file);
-                checked += 1;
-            }
-        }
-        assert!(checked > 10);
-        assert_eq!(resolve(0, "adr/0060-what-is-not-taken-back.md"), None);
+    fn a_link_finds_its_page_and_heading() {
+        let manual = manual();
+        let place = |page, section| Some(Place { page, section });
+        assert_eq!(manual.resolve(0, "../reference/networks.md#set-up-x-paid"), place(1, 2));
+        assert_eq!(manual.resolve(1, "../guide/start.md"), place(0, 0));
+        assert_eq!(manual.resolve(1, "#the-vault"), place(1, 1));
+        assert_eq!(manual.resolve(0, "../dev/testing.md"), None);
+        assert_eq!(manual.resolve(0, "https://example.com/networks.md"), None);
     }
 
     #[test]
     fn a_search_finds_headings_before_mentions() {
-        let found = search("VAULT");
-        assert_eq!((found[0].1.title(), found[0].2.title.as_str()), ("User guide", "The vault"));
-        assert!(found.iter().any(|(_, _, section)| !section.title.contains("vault")));
-        assert!(search("vault xylophone").is_empty());
+        let manual = manual();
+        let titles = |query| manual.search(query).iter().map(|found| found.2.title.clone()).collect::<Vec<_>>();
+        assert_eq!(titles("VAULT"), ["The vault", "Logins"]);
+        assert_eq!(titles("locked vault"), ["The vault"]);
+        assert_eq!(titles("didn’t go"), ["Start"]);
+        assert!(titles("vault xylophone").is_empty());
+    }
+
+    #[test]
+    fn the_page_that_stands_in_for_a_missing_file_is_no_manual() {
+        assert_eq!(Manual::read("<!doctype html>"), None);
     }
 }

@@ -14,7 +14,7 @@ const WORDY_POST: &str = "We are really happy to finally be able to tell you all
 const PATIENCE: Duration = Duration::from_secs(400);
 
 impl Shots {
-    pub fn readme(&self, url: &str, model: &str) -> Result<()> {
+    pub fn manual(&self, model: &[String]) -> Result<()> {
         let (window, [(width, height), _]) = (&self.window, SIZES);
         window.see("Welcome to Sendoff");
         window.resize(width, height);
@@ -45,7 +45,9 @@ impl Shots {
         window.find("//*[@id='inbox-reply']").write("A new bag is on its way today, Daniel. Sorry again!");
         self.take("inbox", "light");
 
-        self.assistant(url, model);
+        if let [url, name] = model {
+            self.assistant(url, name);
+        }
         Ok(())
     }
 
