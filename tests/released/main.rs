@@ -13,6 +13,7 @@ mod openapi;
 mod profile;
 mod release;
 mod rest;
+mod rust;
 mod server_encryption;
 mod sign_offs;
 mod team;

@@ -35,9 +35,7 @@ const READS_GERMAN: &[&str] = &[
     "ui/state/src/fuzzy.rs",
 ];
 /// Lines that keep the two-language functions of version 0.2.0 working, by file and beginning. Their texts are in `locales/`.
-const RELEASED: [(&str, &str); 6] = [
-    ("crates/lib/analytics/src/definitions.rs", "text: Words { en: text_en,"),
-    ("crates/lib/analytics/src/definitions.rs", "[Language::English, Language::German]"),
+const RELEASED: [(&str, &str); 4] = [
     ("crates/lib/automation/src/recipes.rs", "pub fn all(german: bool,"),
     ("crates/lib/automation/src/recipes.rs", "in_language(if german"),
     ("crates/model/domain/src/network/descriptor.rs", "pub de: &'static str,"),

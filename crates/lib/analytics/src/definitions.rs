@@ -1,11 +1,9 @@
 //! What each figure is called, and what it means.
 
 use std::ops::Deref;
-use std::sync::LazyLock;
 
 use domain::metrics::{Format, Metric};
 use domain::network::descriptor::Words;
-use locale::Language;
 
 locale::texts! { "engine-": metrics }
 
@@ -78,15 +76,44 @@ pub struct Definition {
 
 pub const DEFINITIONS: &Definitions = &Definitions;
 
-/// Behaves like the slice that version 0.2.0 offered.
+/// Behaves like the slice that version 0.2.0 offered. Where only a slice will do, use [`Definitions::as_slice`].
 #[derive(Debug)]
 pub struct Definitions;
+
+/// `Deref` can't be used in constants, so the slice's methods that they need are repeated here.
+impl Definitions {
+    pub const fn as_slice(&self) -> &'static [Definition] {
+        &ALL
+    }
+
+    pub const fn len(&self) -> usize {
+        ALL.len()
+    }
+
+    pub const fn is_empty(&self) -> bool {
+        self.as_slice().is_empty()
+    }
+
+    pub const fn first(&self) -> Option<&'static Definition> {
+        self.as_slice().first()
+    }
+
+    pub const fn last(&self) -> Option<&'static Definition> {
+        self.as_slice().last()
+    }
+}
 
 impl Deref for Definitions {
     type Target = [Definition];
 
     fn deref(&self) -> &[Definition] {
-        &LOADED
+        &ALL
+    }
+}
+
+impl AsRef<[Definition]> for Definitions {
+    fn as_ref(&self) -> &[Definition] {
+        &ALL
     }
 }
 
@@ -95,44 +122,59 @@ impl IntoIterator for &Definitions {
     type IntoIter = std::slice::Iter<'static, Definition>;
 
     fn into_iter(self) -> Self::IntoIter {
-        LOADED.iter()
+        ALL.iter()
     }
 }
 
-static LOADED: LazyLock<Vec<Definition>> = LazyLock::new(|| {
-    let [english, german] = english_and_german().map(MetricsTexts::figures);
-    let pair = |((figure, en, text_en), (_, de, text_de))| Definition {
-        figure,
-        name: Words { en, de },
-        text: Words { en: text_en, de: text_de },
-    };
-    english.into_iter().zip(german).map(pair).collect()
-});
+static ALL: [Definition; 16] = [
+    define("posts", "posts", "posts-definition"),
+    define("followers", "followers", "followers-definition"),
+    define("follower_change", "follower-change", "follower-change-definition"),
+    define("views", "views", "views-definition"),
+    define("reach", "reach", "reach-definition"),
+    define("engagements", "engagements", "engagements-definition"),
+    define("likes", "likes", "likes-definition"),
+    define("replies", "replies", "replies-definition"),
+    define("reposts", "reposts", "reposts-definition"),
+    define("quotes", "quotes", "quotes-definition"),
+    define("saves", "saves", "saves-definition"),
+    define("clicks", "clicks", "clicks-definition"),
+    define("rate_by_views", "rate-by-views", "rate-by-views-definition"),
+    define("rate_by_followers", "rate-by-followers", "rate-by-followers-definition"),
+    define("activity", "activity", "activity-definition"),
+    define("usual", "usual", "usual-definition"),
+];
 
-pub fn format_name(format: Format) -> Words {
-    let [en, de] = english_and_german().map(|t| t.format_name(format));
-    Words { en, de }
+const fn define(figure: &'static str, name: &str, text: &str) -> Definition {
+    Definition { figure, name: words(name), text: words(text) }
 }
 
-pub fn metric_name(metric: Metric) -> Words {
-    let [en, de] = english_and_german().map(|t| t.metric_name(metric));
-    Words { en, de }
+const fn words(id: &str) -> Words {
+    let english = include_str!("../../../../locales/en/engine-metrics.ftl");
+    Words::read([english, include_str!("../../../../locales/de/engine-metrics.ftl")], id)
 }
 
-fn english_and_german() -> [MetricsTexts; 2] {
-    [Language::English, Language::German].map(|language| texts(language).metrics)
+pub const fn format_name(format: Format) -> Words {
+    words(match format {
+        Format::Text => "format-text",
+        Format::Image => "format-image",
+        Format::Carousel => "format-carousel",
+        Format::Video => "format-video",
+        Format::Poll => "format-poll",
+        Format::Unknown => "format-unknown",
+    })
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_released_names_give_english_and_german() {
-        assert_eq!((DEFINITIONS[0].figure, DEFINITIONS[0].name), ("posts", Words { en: "Posts", de: "Beiträge" }));
-        let slice: &'static [Definition] = DEFINITIONS;
-        assert_eq!((slice.len(), Vec::from_iter(DEFINITIONS).len()), (16, 16));
-        assert_eq!(format_name(Format::Poll).get("de-AT"), "Umfrage");
-        assert_eq!(metric_name(Metric::Reach).get("fr"), "reach");
-    }
+pub const fn metric_name(metric: Metric) -> Words {
+    words(match metric {
+        Metric::Views => "metric-views",
+        Metric::Reach => "metric-reach",
+        Metric::Likes => "metric-likes",
+        Metric::Replies => "metric-replies",
+        Metric::Reposts => "metric-reposts",
+        Metric::Quotes => "metric-quotes",
+        Metric::Saves => "metric-saves",
+        Metric::Clicks => "metric-clicks",
+        Metric::ReportedEngagements => "metric-reported-engagements",
+    })
 }

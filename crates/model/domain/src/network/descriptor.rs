@@ -22,6 +22,7 @@ mod reddit;
 mod telegram;
 mod threads;
 mod tiktok;
+mod words;
 mod x;
 mod youtube;
 
