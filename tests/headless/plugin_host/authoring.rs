@@ -21,6 +21,8 @@ fn a_new_project_has_the_whole_sdk_and_overwrites_nothing() {
             assert!(project.join("sdk/src").join(module.replace(';', ".rs")).exists(), "{line}");
         }
     }
+    assert!(read("sdk/Cargo.toml").contains(r#"license = "MIT OR Apache-2.0""#));
+    assert!(read("sdk/LICENSE-MIT").starts_with("MIT License") && read("sdk/LICENSE-APACHE").contains("Version 2.0"));
     fs::write(project.join("src/lib.rs"), "my work").unwrap();
     assert_eq!((plugin(&device, &["new", "My_Blog"]).0, &*read("src/lib.rs")), (2, "my work"));
     assert_eq!((plugin(&device, &["new", "1st"]).0, device.folder().join("1st").exists()), (2, false));
