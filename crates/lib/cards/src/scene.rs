@@ -3,6 +3,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
+pub use shaping::Area;
 use shaping::Paragraph;
 
 use crate::Rgb;
@@ -15,32 +16,6 @@ pub struct Scene {
     pub items: Vec<Item>,
     /// Laid out from left to right, and to be drawn as its mirror image.
     pub is_mirrored: bool,
-}
-
-#[derive(Debug, Clone, Copy)]
-pub struct Area {
-    pub x: f32,
-    pub y: f32,
-    pub width: f32,
-    pub height: f32,
-}
-
-impl Area {
-    pub fn new(x: f32, y: f32, width: f32, height: f32) -> Self {
-        Self { x, y, width, height }
-    }
-
-    pub fn right(self) -> f32 {
-        self.x + self.width
-    }
-
-    pub fn bottom(self) -> f32 {
-        self.y + self.height
-    }
-
-    pub fn inset(self, by: f32) -> Self {
-        Self::new(self.x + by, self.y + by, self.width - 2.0 * by, self.height - 2.0 * by)
-    }
 }
 
 pub struct Item {

@@ -33,10 +33,6 @@ macro_rules! choice {
                     $(Self::$variant => $text),+
                 }
             }
-
-            pub fn from_name(name: &str) -> Option<Self> {
-                Self::ALL.into_iter().find(|choice| choice.as_str() == name)
-            }
         }
     };
 }

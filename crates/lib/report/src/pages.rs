@@ -1,6 +1,7 @@
 //! Pages that fill from top to bottom. Lengths are in points.
 
 use charts::Shape;
+pub use shaping::Area;
 use shaping::{BOLD, Line, REGULAR, Style};
 
 use crate::{Paper, Picture, Rgb};
@@ -19,14 +20,6 @@ pub const BAD: Rgb = [180, 45, 40];
 pub const BODY: Style = Style { font: REGULAR, size: 9.5, color: INK };
 pub const SMALL: Style = Style { font: REGULAR, size: 8.0, color: MUTED };
 pub const STRONG: Style = Style { font: BOLD, ..BODY };
-
-#[derive(Debug, Clone, Copy)]
-pub struct Area {
-    pub x: f32,
-    pub y: f32,
-    pub width: f32,
-    pub height: f32,
-}
 
 #[derive(Debug, Clone)]
 pub enum Item {

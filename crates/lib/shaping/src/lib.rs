@@ -1,5 +1,6 @@
 //! Finds fonts, shapes text and breaks it into lines, in any script and direction. Reports and cards draw the result.
 
+mod area;
 mod fonts;
 mod paragraph;
 mod system;
@@ -7,6 +8,7 @@ mod text;
 
 pub use rustybuzz::ttf_parser;
 
+pub use self::area::Area;
 pub use self::fonts::{BOLD, FontData, FontId, Fonts, Missing, Output, REGULAR};
 pub use self::paragraph::{Paragraph, wrap};
 pub use self::system::font_families;

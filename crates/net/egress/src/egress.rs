@@ -207,23 +207,14 @@ impl Egress {
         let given_up = self.shared.given_up.subscribe();
         let Request { method, url, headers, body, timeout, max_response_bytes, exceptions, .. } = request;
         let hop = Hop { method, url: url?, headers, body, deadline: Instant::now() + timeout };
-        let connection = self.connection(&hop.url, exceptions, !request.fresh_connection).await?;
-        let target = connection.target.clone();
-        let late = || EgressError::Timeout { host: target.host.clone(), sent: true };
-        let (opening, left) = hop.build(&connection)?;
-        let sent = tokio::time::timeout(left, opening.send()).await.map_err(|_| late())?;
-        let response = connection.answer(sent)?;
-        let status = response.status().as_u16();
-        tracing::debug!(method = %hop.method, host = %target.host, status, "answered");
-        headers_in_bounds(&response, &target)?;
+        let (response, Connection { target, .. }) =
+            self.open(&hop, exceptions, !request.fresh_connection, Deadline::Head).await?;
         if events::is_stream(&response) {
             return Ok(Opened::Events(EventStream::new(response, target, bounds, given_up)));
         }
-        let headers = response.headers().clone();
         let left = hop.deadline.saturating_duration_since(Instant::now());
-        let body =
-            tokio::time::timeout(left, read(response, &target, max_response_bytes)).await.map_err(|_| late())??;
-        Ok(Opened::Answer(Response { status, headers, body, final_url: hop.url }))
+        let whole = tokio::time::timeout(left, read(response, hop.url, &target, max_response_bytes)).await;
+        whole.map_err(|_| late(&target))?.map(Opened::Answer)
     }
 
     /// Sends a request and hands over the answer as it arrives. The request's timeout applies to the head and to each pause in the
@@ -235,13 +226,8 @@ impl Egress {
     pub async fn stream(&self, request: Request) -> Result<ByteStream, EgressError> {
         let Request { method, url, headers, body, timeout, exceptions, .. } = request;
         let hop = Hop { method, url: url?, headers, body, deadline: Instant::now() + timeout };
-        let connection = self.connection(&hop.url, exceptions, !request.fresh_connection).await?;
-        let target = connection.target.clone();
-        let (opening, left) = hop.build(&connection)?;
-        let sent = tokio::time::timeout(left, opening.send()).await;
-        let sent = sent.map_err(|_| EgressError::Timeout { host: target.host.clone(), sent: true })?;
-        let response = connection.answer(sent)?;
-        headers_in_bounds(&response, &target)?;
+        let (response, Connection { target, .. }) =
+            self.open(&hop, exceptions, !request.fresh_connection, Deadline::Head).await?;
         Ok(ByteStream { response, target, idle_max: timeout })
     }
 
@@ -266,25 +252,37 @@ impl Egress {
         limit: usize,
         follow: bool,
     ) -> Result<(Answer, Target), EgressError> {
-        let connection = self.connection(&hop.url, exceptions, pooled).await?;
-        let target = connection.target.clone();
-        let (request, left) = hop.build(&connection)?;
-        let sent = request.timeout(left).send().await;
-        let response = connection.answer(sent)?;
-        let status = response.status().as_u16();
-        tracing::debug!(method = %hop.method, host = %target.host, status, "answered");
-        headers_in_bounds(&response, &target)?;
+        let (response, connection) = self.open(hop, exceptions, pooled, Deadline::Body).await?;
         if follow {
-            let next = redirect::next(&hop.method, &hop.url, status, response.headers());
+            let next = redirect::next(&hop.method, &hop.url, response.status().as_u16(), response.headers());
             let next = next.map_err(|error| EgressError::Redirected { source: Box::new(error) })?;
             if let Some(next) = next {
-                return Ok((Answer::Redirect { next, server: connection.server(&response) }, target));
+                return Ok((Answer::Redirect { next, server: connection.server(&response) }, connection.target));
             }
         }
-        let headers = response.headers().clone();
-        let body = read(response, &target, limit).await?;
-        let response = Response { status, headers, body, final_url: hop.url.clone() };
-        Ok((Answer::Whole(response), target))
+        let response = read(response, hop.url.clone(), &connection.target, limit).await?;
+        Ok((Answer::Whole(response), connection.target))
+    }
+
+    /// Sends one request and waits for the head of its response.
+    async fn open(
+        &self,
+        hop: &Hop,
+        exceptions: bool,
+        pooled: bool,
+        deadline: Deadline,
+    ) -> Result<(reqwest::Response, Connection), EgressError> {
+        let connection = self.connection(&hop.url, exceptions, pooled).await?;
+        let target = &connection.target;
+        let (request, left) = hop.build(&connection)?;
+        let sent = match deadline {
+            Deadline::Head => tokio::time::timeout(left, request.send()).await.map_err(|_| late(target))?,
+            Deadline::Body => request.timeout(left).send().await,
+        };
+        let response = connection.answer(sent)?;
+        tracing::debug!(method = %hop.method, host = %target.host, status = response.status().as_u16(), "answered");
+        headers_in_bounds(&response, target)?;
+        Ok((response, connection))
     }
 
     async fn connection(&self, url: &Url, exceptions: bool, pooled: bool) -> Result<Connection, EgressError> {
@@ -364,6 +362,12 @@ struct Hop {
     deadline: Instant,
 }
 
+/// What must have arrived by a request's deadline.
+enum Deadline {
+    Head,
+    Body,
+}
+
 enum Answer {
     Whole(Response),
     Redirect { next: redirect::Next, server: Option<SocketAddr> },
@@ -386,6 +390,10 @@ impl Hop {
     }
 }
 
+fn late(target: &Target) -> EgressError {
+    EgressError::Timeout { host: target.host.clone(), sent: true }
+}
+
 fn headers_in_bounds(response: &reqwest::Response, target: &Target) -> Result<(), EgressError> {
     let bytes: usize = response.headers().iter().map(|(name, value)| name.as_str().len() + value.len()).sum();
     match bytes > MAX_HEADER_BYTES {
@@ -395,11 +403,17 @@ fn headers_in_bounds(response: &reqwest::Response, target: &Target) -> Result<()
 }
 
 /// Reads a body, counting what comes out of the decompressor and stopping at the limit.
-async fn read(mut response: reqwest::Response, target: &Target, limit: usize) -> Result<Vec<u8>, EgressError> {
+async fn read(
+    mut response: reqwest::Response,
+    final_url: Url,
+    target: &Target,
+    limit: usize,
+) -> Result<Response, EgressError> {
     let too_large = || EgressError::TooLarge { host: target.host.clone(), limit };
     if response.content_length().is_some_and(|length| usize::try_from(length).map_or(true, |length| length > limit)) {
         return Err(too_large());
     }
+    let (status, headers) = (response.status().as_u16(), response.headers().clone());
     let mut body = Vec::new();
     while let Some(chunk) = response.chunk().await.map_err(|error| failure::in_response(&error, target))? {
         if chunk.len() > limit - body.len() {
@@ -407,5 +421,5 @@ async fn read(mut response: reqwest::Response, target: &Target, limit: usize) ->
         }
         body.extend_from_slice(&chunk);
     }
-    Ok(body)
+    Ok(Response { status, headers, body, final_url })
 }
