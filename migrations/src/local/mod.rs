@@ -38,13 +38,14 @@ mod m0031_inbox_search;
 mod m0032_owners;
 mod m0033_posts_by_owner;
 mod m0034_message_vectors;
+mod m0035_calendar_index;
 
 use sea_orm_migration::MigrationTrait;
 
 use crate::sql::Sql;
 
 /// All steps, oldest first.
-pub const STEPS: [Sql; 34] = [
+pub const STEPS: [Sql; 35] = [
     m0001_records::MIGRATION,
     m0002_deliveries::MIGRATION,
     m0003_search::MIGRATION,
@@ -79,6 +80,7 @@ pub const STEPS: [Sql; 34] = [
     m0032_owners::MIGRATION,
     m0033_posts_by_owner::MIGRATION,
     m0034_message_vectors::MIGRATION,
+    m0035_calendar_index::MIGRATION,
 ];
 
 /// All migrations, oldest first. The schema version of a database is how many of them it has.

@@ -98,7 +98,7 @@ impl Engine {
         }
         let sql = concat!(
             "SELECT m.account, m.id, m.published_at, m.has_time, substr(m.text, 1, 120), m.deleted_at FROM bulk_metric_post m \
-             WHERE m.published_at >= ?1 AND m.published_at < ?2 AND m.post IS NULL \
+             INDEXED BY metric_post_external WHERE m.published_at >= ?1 AND m.published_at < ?2 AND m.post IS NULL \
              AND +m.account IN (SELECT value FROM json_each(?3))",
             has_words!("?4"),
             " ORDER BY m.published_at DESC LIMIT ?5"

@@ -17,6 +17,10 @@ use crate::table::search::Search;
 use crate::table::snippet::{self, SnippetPart};
 use crate::time::{instant, micros};
 
+/// Covers the posts that have a time, with every column of a [`PostRow`].
+const CALENDAR: &str = "post_calendar";
+const BY_STATUS: &str = "post_by_status";
+
 /// Which posts; empty lists and `None` mean "all".
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct PostFilter {
@@ -36,6 +40,22 @@ pub struct PostFilter {
     pub to: Option<Timestamp>,
     /// The deleted ones instead of the others.
     pub deleted: bool,
+}
+
+impl PostFilter {
+    /// Whether [`BY_STATUS`] narrows the posts down, and has the columns for the rest of the filter.
+    fn is_by_status(&self) -> bool {
+        let needs_more = !self.personas.is_empty() || self.owner.is_some() || self.from.is_some() || self.to.is_some();
+        !self.statuses.is_empty() && !needs_more
+    }
+
+    /// The index for a page. The order's own index would be read to its end for a status that few posts have.
+    fn index(&self, order: Order) -> &'static str {
+        let is_in_order = order == Order::Changed && self.statuses.len() == 1;
+        let common = [PostStatus::Draft, PostStatus::Scheduled, PostStatus::Published];
+        let are_few = !self.statuses.iter().any(|status| common.contains(status));
+        if self.is_by_status() && (is_in_order || are_few) { BY_STATUS } else { order.index() }
+    }
 }
 
 /// Ties are broken by id, so that an order is total and pages neither repeat nor skip.
@@ -133,7 +153,7 @@ impl Store {
         limit: u32,
     ) -> Result<PostPage, StoreError> {
         let limit = limit.clamp(1, 1_000);
-        let mut query = Query::new(filter, order.index());
+        let mut query = Query::new(filter, filter.index(order));
         if let Some(after) = after {
             query.and(order.behind(), [after.at.into(), after.post.to_string().into()]);
         }
@@ -171,7 +191,7 @@ impl Store {
     }
 
     async fn calendar(&self, filter: &PostFilter) -> Result<Vec<PostRow>, StoreError> {
-        let query = Query::new(filter, Order::DueFirst.index());
+        let query = Query::new(filter, CALENDAR);
         let found = LineRow::find_by_statement(query.page(Order::DueFirst, None)).all(&self.readers).await?;
         found.into_iter().map(|row| row.line(Vec::new())).collect()
     }
@@ -182,7 +202,8 @@ impl Store {
     /// The database cannot be read.
     #[boxed::boxed]
     pub async fn posts_count(&self, filter: &PostFilter) -> Result<u64, StoreError> {
-        let statement = Query::new(filter, Order::Changed.index()).count();
+        let index = if filter.is_by_status() { BY_STATUS } else { Order::Changed.index() };
+        let statement = Query::new(filter, index).count();
         let row = match self.readers.query_one_raw(statement.clone()).await.map_err(StoreError::from) {
             Err(StoreError::SearchIndex) => {
                 self.rebuild_search().await?;
@@ -257,7 +278,7 @@ impl Query {
         query.values.push(filter.deleted.into());
         query.and_in("p.status", filter.statuses.iter().map(|status| status.wire().to_owned()));
         query.and_in("p.persona", filter.personas.iter().map(PersonaId::to_string));
-        let time = if index == Order::Changed.index() { "p.due_at" } else { "p.due_sort" };
+        let time = if index == Order::DueFirst.index() { "p.due_sort" } else { "p.due_at" };
         if let Some(owner) = filter.owner {
             query.of_owner(owner);
         }
@@ -306,13 +327,14 @@ impl Query {
     fn and_in(&mut self, column: &str, values: impl ExactSizeIterator<Item = String>) {
         if values.len() > 0 {
             // the plus keeps the condition a test on the index entry: it must not pick another index
-            self.and(&format!("+{column} IN ({})", marks(values.len())), values.map(Value::from));
+            let plus = if self.index == BY_STATUS { "" } else { "+" };
+            self.and(&format!("{plus}{column} IN ({})", marks(values.len())), values.map(Value::from));
         }
     }
 
     pub(crate) fn page(&self, order: Order, limit: Option<u32>) -> Statement {
         let Self { index, conditions, .. } = self;
-        let (sort, direction) = (order.sort(), order.direction());
+        let (sort, direction) = (if *index == CALENDAR { "p.due_at" } else { order.sort() }, order.direction());
         let mut sql = format!(
             "SELECT p.n, p.id, {sort} AS sort, p.title, p.first_line, p.status, p.due_at, p.zone, p.persona, \
              p.created_at, p.updated_at, p.version, p.deleted, p.series IS NOT NULL AS repeats, \

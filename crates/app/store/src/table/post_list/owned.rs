@@ -6,7 +6,7 @@ use domain::id::{PersonaId, PostId};
 use domain::post::PostStatus;
 use jiff::Timestamp;
 
-use super::{Order, Query};
+use super::{CALENDAR, Order, Query};
 use crate::error::StoreError;
 use crate::store::Store;
 use crate::table::post::{TABLE, status_of};
@@ -31,7 +31,7 @@ macro_rules! select_owned {
 impl Query {
     pub(super) fn of_owner(&mut self, owner: PersonaId) {
         let id = || sea_orm::Value::from(owner.to_string());
-        if self.index == Order::DueFirst.index() {
+        if [CALENDAR, Order::DueFirst.index()].contains(&self.index) {
             // a list by time keeps its index: a second one for owners would slow every write
             self.and(
                 "(+p.persona = ? OR p.persona IS NULL) AND (p.persona IS NOT NULL OR instr(p.owners, ?))",

@@ -292,6 +292,30 @@ async fn every_list_walks_an_index_in_order() {
     assert!(plan.contains("USING COVERING INDEX post_by_status (deleted=?)"), "{plan}");
 }
 
+#[tokio::test]
+async fn the_calendar_reads_no_row_and_a_status_no_other_posts() {
+    let (_laptop, store) = bakery().await;
+    let month = PostFilter { from: Some(now()), to: Some(now()), ..PostFilter::default() };
+    let narrowed = PostFilter {
+        text: Some("rye".to_owned()),
+        statuses: vec![PostStatus::Scheduled],
+        owner: Some(persona_id(1)),
+        accounts: vec![account_id(1)],
+        ..month.clone()
+    };
+    for filter in [month, narrowed] {
+        let plan = store.plan(Query::new(&filter, CALENDAR).page(Order::DueFirst, None)).await;
+        assert!(plan.contains("COVERING INDEX post_calendar (deleted=? AND due_at>? AND due_at<?)"), "{plan}");
+        assert!(!plan.contains("FOR ORDER BY"), "{plan}");
+    }
+    let drafts = PostFilter { statuses: vec![PostStatus::Draft], ..searching("rye") };
+    let query = Query::new(&drafts, drafts.index(Order::Changed));
+    for statement in [query.count(), query.page(Order::Changed, Some(5))] {
+        let plan = store.plan(statement).await;
+        assert!(plan.contains("post_by_status (deleted=? AND status=?)") && !plan.contains("FOR ORDER BY"), "{plan}");
+    }
+}
+
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
