@@ -10,6 +10,7 @@ mod exit;
 mod keyring;
 pub mod links;
 pub mod log;
+pub mod memory;
 mod networks;
 pub mod notice;
 mod notifier;
@@ -17,6 +18,7 @@ mod opener;
 mod place;
 mod ports;
 mod power;
+mod process;
 mod programs;
 
 #[cfg(all(unix, not(target_os = "macos")))]
@@ -36,7 +38,7 @@ pub use keyring::SystemKeyring;
 pub use networks::SystemNetworks;
 pub use notifier::SystemNotifier;
 pub use opener::SystemOpener;
-pub use os::protect_process;
 pub use place::{NoPlace, computer_name, own_folder, place};
 pub use ports::{NoPorts, ports};
+pub use process::protect_process;
 pub use programs::SystemPrograms;

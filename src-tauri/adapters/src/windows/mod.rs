@@ -25,7 +25,3 @@ pub(crate) fn memory_bytes() -> Option<u64> {
     };
     kilobytes.checked_mul(1024).filter(|_| succeeded != 0)
 }
-
-/// The folders of a profile inherit the access list of the user's own data, and memory pictures are made only where an administrator
-/// switched them on: there is nothing to do.
-pub fn protect_process() {}

@@ -85,16 +85,18 @@ pub(crate) async fn keep(engine: &Shared) {
                 break;
             }
         }
-        if let Err(error) = Box::pin(round(engine, tick % EXPIRY_TICKS == 0)).await {
+        if let Err(error) = Box::pin(round(engine, tick)).await {
             tracing::warn!(error.code = ?error.code, detail = error.detail.as_deref(), "messages are collected later");
         }
     }
 }
 
-async fn round(engine: &Shared, expire: bool) -> Result<(), ApiError> {
+async fn round(engine: &Shared, tick: u64) -> Result<(), ApiError> {
     engine.wake_snoozed().await?;
-    if expire {
+    if tick.is_multiple_of(EXPIRY_TICKS) {
         engine.forget_expired_conversations().await?;
+    }
+    if tick == 0 {
         engine.sort_answered().await?;
     }
     if engine.vault.require_open().is_ok() {

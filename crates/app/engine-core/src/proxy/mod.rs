@@ -29,9 +29,8 @@ use crate::ports::{Networks, Ports};
 use crate::vault::{Vault, VaultError};
 
 const FILE: &str = "proxy.json";
-/// Right after the start, a request waits this many steps for the keyring.
-const KEYRING_STEPS: usize = 60;
-const KEYRING_STEP: Duration = Duration::from_millis(50);
+/// Right after the start, a request waits this long for the keyring.
+const KEYRING_WAIT: Duration = Duration::from_secs(3);
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct Stored {
@@ -104,9 +103,8 @@ struct Setting {
 impl Setting {
     fn read(&self) -> Result<Routing, ProxyProblem> {
         let (stored, vault) = (Stored::read(&self.folder)?, self.vault.as_deref());
-        if stored.mode != ProxyMode::Off && !stored.password.is_empty() {
-            let is_asking = |_: &usize| vault.is_some_and(|vault| vault.state() == VaultState::Asking);
-            (0..KEYRING_STEPS).take_while(is_asking).for_each(|_| std::thread::sleep(KEYRING_STEP));
+        if let Some(vault) = vault.filter(|_| stored.mode != ProxyMode::Off && !stored.password.is_empty()) {
+            vault.wait_for_keyring(KEYRING_WAIT);
         }
         let networks = self.networks.upgrade();
         let unknown = Routing::Blocked(ProxyProblem::Unreadable);

@@ -20,7 +20,8 @@ const MARKS: [(AwakeState, &str); 2] =
 
 #[handler]
 async fn get_stay_awake(call: &Call, _: GetStayAwake) -> Result<StayAwake, ApiError> {
-    status(call.host.teams().own()).await
+    let own = call.host.teams().own();
+    Ok(status(own, hours(own).await?))
 }
 
 #[handler]
@@ -38,7 +39,7 @@ async fn hours(own: &Engine) -> Result<u16, ApiError> {
     Ok(stored.and_then(|value| u16::try_from(value.as_u64()?).ok()).unwrap_or(StayAwake::HOURS_DEFAULT))
 }
 
-async fn status(own: &Engine) -> Result<StayAwake, ApiError> {
+fn status(own: &Engine, hours: u16) -> StayAwake {
     let marked = MARKS.into_iter().find(|(_, file)| locks::is_held(&own.folder.join(file)));
-    Ok(StayAwake { hours: hours(own).await?, state: marked.map_or(AwakeState::Idle, |(state, _)| state) })
+    StayAwake { hours, state: marked.map_or(AwakeState::Idle, |(state, _)| state) }
 }

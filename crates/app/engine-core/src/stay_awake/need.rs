@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use analytics::schedule::HOUR_S;
 use contract::ApiError;
 use contract::program::Publishing;
 use domain::job::{Job, JobState, RemoteCopy, plus};
@@ -12,7 +13,6 @@ use crate::errors::storage;
 use crate::host::Host;
 use crate::publisher::team;
 
-const HOUR_S: i64 = 60 * 60;
 /// A delivery that has begun and is stuck, for example offline, stops counting this long after its grace period.
 const STUCK_S: i64 = 3 * HOUR_S;
 const JOBS_MAX: u64 = 1_000;

@@ -75,7 +75,7 @@ pub(crate) async fn keep(host: &Host) {
     let mut announced = StayAwake { hours: StayAwake::HOURS_DEFAULT, state: AwakeState::Idle };
     loop {
         let events = host.events();
-        let hours = hours(own).await.unwrap_or(StayAwake::HOURS_DEFAULT);
+        let hours = hours(own).await.unwrap_or(announced.hours);
         let is_needed = hours > 0 && need::is_needed(host, hours).await;
         if is_needed {
             needed_at = Some(clock.uptime());
@@ -87,9 +87,8 @@ pub(crate) async fn keep(host: &Host) {
             awake.ask(own, power).await;
         }
         // also what another process did
-        if let Ok(now) = status(own).await
-            && std::mem::replace(&mut announced, now) != now
-        {
+        let now = status(own, hours);
+        if std::mem::replace(&mut announced, now) != now {
             own.announce(&[Tag::Program], Origin::Shell);
         }
         // while it is needed, a change of posts can wait for the tick

@@ -14,7 +14,8 @@ mod tests;
 mod workspace;
 
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
 use argon2::{Algorithm, Argon2, Params, Version};
 use base64::Engine as _;
@@ -131,6 +132,8 @@ pub struct Vault {
     keyring: Arc<dyn Keyring>,
     entropy: Arc<dyn Entropy>,
     inner: Mutex<Inner>,
+    /// Signals that the state is no longer [`VaultState::Asking`].
+    answered: Condvar,
     /// Held from the first look at the file to its last change: the keyring may take its time in between.
     changing: Mutex<()>,
 }
@@ -148,11 +151,16 @@ impl Vault {
             Some(_) => (VaultState::Asking, false),
         };
         let inner = Mutex::new(Inner { key: None, state, passphrase });
-        Ok(Self { path, keyring, entropy, inner, changing: Mutex::default() })
+        Ok(Self { path, keyring, entropy, inner, answered: Condvar::new(), changing: Mutex::default() })
     }
 
     pub fn state(&self) -> VaultState {
         self.lock().state
+    }
+
+    /// Blocks until the keyring has given or refused the key, for at most `limit`.
+    pub(crate) fn wait_for_keyring(&self, limit: Duration) {
+        drop(self.answered.wait_timeout_while(self.lock(), limit, |inner| inner.state == VaultState::Asking));
     }
 
     /// Whether it needs one at each start.
@@ -454,6 +462,7 @@ impl Vault {
         let mut inner = self.lock();
         inner.key = Some(Arc::new(key));
         inner.state = state;
+        self.answered.notify_all();
     }
 
     fn closed(&self, state: VaultState) -> VaultError {
@@ -461,6 +470,7 @@ impl Vault {
         // a vault that is open stays open when the keyring is locked later
         if inner.key.is_none() {
             inner.state = state;
+            self.answered.notify_all();
         }
         VaultError::Closed(state)
     }
