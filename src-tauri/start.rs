@@ -135,7 +135,9 @@ fn set_up(
         // only now somebody hears what a link leads to
         pending.follow(&program).await;
     });
-    if !arguments.hidden {
+    if arguments.hidden {
+        crate::unload::schedule(&handle);
+    } else {
         window::make(&handle)?;
     }
     stop::on_signals(&handle);
@@ -145,7 +147,7 @@ fn set_up(
         // the program is ending if this fails
         let _ = handle.run_on_main_thread(move || tray::put_up(&app));
         links::register(&handle, named);
-        crate::unload::release_memory();
+        adapters::memory::trim_heap();
     })?;
     Ok(())
 }

@@ -3,6 +3,7 @@
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use adapters::memory;
 use tauri::{AppHandle, Manager};
 
 use crate::shell::Shell;
@@ -12,6 +13,10 @@ use crate::window;
 const DELAY: Duration = Duration::from_secs(60);
 /// Destroying a window is asynchronous.
 const TEARDOWN: Duration = Duration::from_millis(500);
+/// The network process writes the page's local storage after half a second.
+const STORAGE_WRITTEN: Duration = Duration::from_secs(2);
+/// Publishing, syncing and backups fill the caches again.
+const RELEASE_EVERY: Duration = Duration::from_secs(10 * 60);
 /// `boot.js` answers with the route, or with null if something would be lost.
 const ASK: &str = "globalThis.routeIfIdle?.() ?? null";
 
@@ -38,24 +43,29 @@ impl Unloading {
         std::mem::take(&mut self.state().route)
     }
 
+    fn is_unchanged(&self, generation: u64) -> bool {
+        self.state().generation == generation
+    }
+
     fn state(&self) -> MutexGuard<'_, State> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-/// Call when the window was closed.
+/// Call when the window was closed, or the program started without one.
 pub fn schedule(app: &AppHandle) {
     let (generation, app) = (app.state::<Shell>().unloading.cancel(), app.clone());
     tauri::async_runtime::spawn(async move {
-        if let Err(error) = unload(&app, generation).await {
-            tracing::warn!(error.message = %error, "the closed window stays loaded");
+        match unload(&app, generation).await {
+            Ok(()) => stay_small(&app, generation).await,
+            Err(error) => tracing::warn!(error.message = %error, "the closed window stays loaded"),
         }
     });
 }
 
 async fn unload(app: &AppHandle, generation: u64) -> tauri::Result<()> {
     let shell = app.state::<Shell>();
-    let is_closed = || shell.unloading.state().generation == generation;
+    let is_closed = || shell.unloading.is_unchanged(generation);
     loop {
         shell.clock.sleep(DELAY).await;
         let Some(window) = app.get_webview_window(window::MAIN).filter(|_| is_closed()) else { return Ok(()) };
@@ -71,7 +81,6 @@ async fn unload(app: &AppHandle, generation: u64) -> tauri::Result<()> {
         }
     }
     shell.clock.sleep(TEARDOWN).await;
-    release_memory();
     // a request to open it may have reached the old window
     if !is_closed() {
         window::open(app);
@@ -79,22 +88,34 @@ async fn unload(app: &AppHandle, generation: u64) -> tauri::Result<()> {
     Ok(())
 }
 
+/// Gives memory back until the window is opened again (ADR 202).
+async fn stay_small(app: &AppHandle, generation: u64) {
+    let shell = app.state::<Shell>();
+    shell.clock.sleep(STORAGE_WRITTEN).await;
+    let handle = app.clone();
+    // on the thread that makes windows, so that none appears in between; the program is ending if this fails
+    let _ = app.run_on_main_thread(move || {
+        let is_closed = handle.state::<Shell>().unloading.is_unchanged(generation);
+        if is_closed && handle.get_webview_window(window::MAIN).is_none() {
+            memory::end_network_process();
+        }
+    });
+    while shell.unloading.is_unchanged(generation) {
+        if let Some(host) = shell.program.running() {
+            host.release_memory().await;
+        }
+        let _ = tauri::async_runtime::spawn_blocking(|| {
+            memory::trim_heap();
+            memory::unmap_code();
+        })
+        .await;
+        shell.clock.sleep(RELEASE_EVERY).await;
+    }
+}
+
 /// Only a fragment, so that a page can't choose what the next window loads.
 fn route(json: &str) -> Option<String> {
     serde_json::from_str::<String>(json).ok().filter(|route| route.is_empty() || route.starts_with("#/"))
-}
-
-/// Returns freed memory to the system. glibc keeps it otherwise.
-pub fn release_memory() {
-    #[cfg(all(target_os = "linux", target_env = "gnu"))]
-    #[expect(unsafe_code, reason = "the standard library has no such call")]
-    {
-        // SAFETY: this is the signature in malloc_trim(3), and any thread may call it with any value
-        unsafe extern "C" {
-            safe fn malloc_trim(pad: usize) -> std::ffi::c_int;
-        }
-        malloc_trim(0);
-    }
 }
 
 #[cfg(test)]

@@ -20,7 +20,8 @@ fn a_closed_window_keeps_publishing_and_its_notification_leads_back() {
     let window = desk.open_welcome();
     let account = signed_up(&window, pds, &ben);
     let words = format!("Back after lunch {}", testkit::people::unique());
-    let post = schedule(&window, &account, &words);
+    // time enough to close the window on a busy machine
+    let post = schedule(&window, &account, &words, 25);
     window.show("#/", ".bar h1");
 
     let screen = Screen::with_the_window_of("sendoff-desktop");
@@ -64,11 +65,11 @@ fn times_said(desk: &Desk) -> usize {
     desk.told().into_iter().filter(|notice| notice.title == KEPT).count()
 }
 
-/// For 25 seconds ahead: time enough to close the window on a busy machine.
-fn schedule(window: &Window, account: &str, words: &str) -> String {
+pub fn schedule(window: &Window, account: &str, words: &str, seconds_ahead: i64) -> String {
     let written = create_post(window, words, &[json!(account)]);
     let now: jiff::Timestamp = window.call("get_program", &json!({}))["now"].as_str().unwrap().parse().unwrap();
-    let due = now.checked_add(jiff::SignedDuration::from_secs(25)).unwrap().to_zoned(jiff::tz::TimeZone::UTC);
+    let due =
+        now.checked_add(jiff::SignedDuration::from_secs(seconds_ahead)).unwrap().to_zoned(jiff::tz::TimeZone::UTC);
     let local = due.datetime().round(jiff::Unit::Second).unwrap();
     let when = json!({ "local": local.to_string(), "zone": "UTC", "fold": "first" });
     let request = json!({ "post": written["post"], "read": written["version"], "when": when });

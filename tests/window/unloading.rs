@@ -3,18 +3,24 @@
 use std::time::Duration;
 
 use serde_json::{Value, json};
+use testkit::servers::servers;
 use testkit::window::{Screen, choose_in_the_tray};
-use testkit::{suite, until};
+use testkit::{BlueskyPerson, suite, until};
 
-use crate::desk::{Desk, PATIENCE};
+use crate::desk::{Desk, PATIENCE, signed_up};
+use crate::in_background::schedule;
+
+/// 80 MB.
+const IN_THE_TRAY_KB: u64 = 78_125;
 
 #[test]
 fn a_closed_window_is_unloaded_and_comes_back_on_the_same_screen() {
     if suite::skip_unless_full() {
         return;
     }
-    let Some(desk) = Desk::new() else { return };
-    let window = desk.open_past_welcome();
+    let (Some((pds, _)), Some(desk)) = (servers(), Desk::new()) else { return };
+    let (ben, window) = (BlueskyPerson::new(pds, "ben"), desk.open_welcome());
+    let account = signed_up(&window, pds, &ben);
     window.show("#/settings", ".segmented");
     let dark = "const at = [...document.querySelectorAll('.segmented label')].find(one => one.innerText.trim() === 'Dark') \
         .getBoundingClientRect(); return [at.x + at.width / 2, at.y + at.height / 2].map(Math.round)";
@@ -23,8 +29,17 @@ fn a_closed_window_is_unloaded_and_comes_back_on_the_same_screen() {
     let place = (40, 70, 1_280, 800);
     screen.put(place);
     until("the window has moved", PATIENCE, || (window.script("return screenX", &[]) == place.0).then_some(()));
+    let words = format!("From the tray {}", testkit::people::unique());
+    schedule(&window, &account, &words, 80);
     screen.press_the_cross();
     until("the window is destroyed", Duration::from_secs(90), || screen.place().is_none().then_some(()));
+    until("one small process is left", PATIENCE, || {
+        let processes = window.memory();
+        let is_ours = |name: &str| name.starts_with("WebKit") || name == "sendoff-desktop";
+        let sizes: Vec<u64> = processes.iter().filter(|(name, _)| is_ours(name)).map(|(_, size)| *size).collect();
+        matches!(sizes[..], [size] if size <= IN_THE_TRAY_KB).then_some(())
+    });
+    until("the post is on the server", Duration::from_secs(60), || (ben.posts_with(&words).len() == 1).then_some(()));
 
     choose_in_the_tray("Open Sendoff", PATIENCE);
     // WebDriver's page is gone, so only the screen can tell that Settings is shown and works
@@ -35,6 +50,7 @@ fn a_closed_window_is_unloaded_and_comes_back_on_the_same_screen() {
         screen.click(x, y);
         screen.is_dark(3, 3).then_some(())
     });
+    assert_eq!(ben.posts_with(&words).len(), 1);
 }
 
 #[test]

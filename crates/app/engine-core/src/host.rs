@@ -263,6 +263,16 @@ impl Host {
         self.announce(Event::OpenPost { post, profile, changed });
     }
 
+    /// Frees the databases' caches in every open workspace, for when nobody is using the program.
+    pub fn release_memory(&self) -> BoxFuture<'_, ()> {
+        Box::pin(async move {
+            let sample = self.0.sample.read().unwrap_or_else(PoisonError::into_inner).clone();
+            for engine in self.teams().engines().iter().chain(&sample).chain([self.teams().own()]) {
+                engine.store.release_memory().await;
+            }
+        })
+    }
+
     /// Ends publishing, waits for what is being written and closes the profiles.
     pub fn shutdown(&self) -> BoxFuture<'_, ()> {
         Box::pin(self.current().end())

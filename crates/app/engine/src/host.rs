@@ -92,6 +92,7 @@ impl Host {
         fn events() -> broadcast::Receiver<Event>;
         fn deep_link<'a>(link: &'a str) -> BoxFuture<'a, ()>;
         fn lead_to(opens: Opens) -> BoxFuture<'_, ()>;
+        fn release_memory() -> BoxFuture<'_, ()>;
         fn shutdown() -> BoxFuture<'_, ()>;
         fn publish_post(post: PostId) -> BoxFuture<'_, Result<Vec<Delivery>, ApiError>>;
         fn hold_deliveries() -> BoxFuture<'_, Result<Option<Idle>, ApiError>>;

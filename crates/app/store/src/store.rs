@@ -95,6 +95,17 @@ impl Store {
         let _ = self.lock.release();
     }
 
+    /// Frees the page caches of the connections that are idle. It waits for no query and no write.
+    #[boxed::boxed]
+    pub async fn release_memory(&self) {
+        if let Ok(writer) = self.writer.try_lock()
+            && let Some(connection) = writer.connected()
+        {
+            connect::shrink(connection).await;
+        }
+        connect::shrink(&*self.readers.pool().await).await;
+    }
+
     /// A number that stays as long as nothing in the database is changed, by this program or another.
     ///
     /// # Errors

@@ -94,6 +94,19 @@ impl Process {
         String::from_utf8_lossy(&std::fs::read(path).expect("it runs")).split('\0').map(str::to_owned).collect()
     }
 
+    /// The name and proportional set size, in kB, of each program that it has started.
+    #[cfg(unix)]
+    pub fn memory_of_others(&self) -> Vec<(String, u64)> {
+        let size = |id: Pid| {
+            let sizes = fs::read_to_string(format!("/proc/{}/smaps_rollup", id.as_raw_nonzero())).ok()?;
+            sizes.lines().find_map(|line| line.strip_prefix("Pss:"))?.trim_end_matches("kB").trim().parse().ok()
+        };
+        members(self.pid())
+            .filter(|one| one.id != self.pid())
+            .filter_map(|one| Some((one.name, size(one.id)?)))
+            .collect()
+    }
+
     #[cfg(unix)]
     fn members_named(&self, name: &str) -> Vec<Pid> {
         // proc_pid_comm(5): of a longer name only this much is known

@@ -106,6 +106,16 @@ pub(crate) async fn watching(database: &Path, key: Option<&Key>) -> Result<Datab
     single(reading(database, key)).await
 }
 
+/// Frees the page caches of a pool's idle connections.
+pub(crate) async fn shrink(connections: &DatabaseConnection) {
+    let pool = connections.get_sqlite_connection_pool();
+    let idle: Vec<_> = std::iter::from_fn(|| pool.try_acquire()).collect();
+    for mut connection in idle {
+        // a cache that stays is no harm
+        let _ = sqlx::query("PRAGMA shrink_memory").persistent(false).execute(&mut *connection).await;
+    }
+}
+
 /// The only connection that writes. Whoever holds it writes; everyone else waits for the lock around it.
 #[derive(Debug)]
 pub(crate) struct Writer {
@@ -128,6 +138,10 @@ impl Writer {
             #[cfg(test)]
             extra_pragma: None,
         }
+    }
+
+    pub(crate) fn connected(&self) -> Option<&DatabaseConnection> {
+        self.connection.as_ref()
     }
 
     /// The connection, made anew if the last one failed.

@@ -123,6 +123,11 @@ impl Window {
         self.driver.kill_only("WebKitWebProcess");
     }
 
+    /// The name and proportional set size, in kB, of each of the program's processes.
+    pub fn memory(&self) -> Vec<(String, u64)> {
+        self.driver.memory_of_others()
+    }
+
     /// The environment of the page's process.
     pub fn page_environment(&self) -> Vec<String> {
         self.driver.environment_of("WebKitWebProcess")
