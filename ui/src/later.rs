@@ -1,181 +1,92 @@
-//! What the first screen does not need. Its code is a file of its own, which the window fetches when the first screen stands or
-//! something of it is asked for: what has to be read and compiled before a person can use the window does not grow with every
-//! screen that the program gets.
+//! Loads the code of [`crate::parts`] when it is needed, or a moment before (ADR 200). Loaded code costs memory for as long as the
+//! page lives, so only what is used every day is loaded unasked.
 
-use std::cell::Cell;
-use std::pin::pin;
+use std::cell::RefCell;
 use std::rc::Rc;
-use std::task::{Context, Poll, Waker};
 
 use contract::{ApiError, Code};
+use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use wasm_split_helpers::{SplitLoaderError, wasm_split};
+use gloo_timers::future::TimeoutFuture;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
 use yew::platform::spawn_local;
 use yew::prelude::*;
+use yew_router::Routable;
 
 use crate::components::ErrorPanel;
-use crate::frame::{DialogsProps, Shortcuts};
+pub use crate::parts::Part;
+use crate::parts::{self, Group};
+use crate::platform;
 use crate::route::Route;
-use crate::screens;
-use crate::screens::backup::{BackupNotice, BackupsDialog};
-use crate::screens::contacts::ContactsDialog;
-use crate::screens::export::{EverythingDialog, ExportDialog};
-use crate::screens::import::ImportDialog;
-use crate::screens::insights::ResultDialog;
-use crate::screens::library::AddDialog;
-use crate::screens::queues::QueuesDialog;
-use crate::screens::series::SeriesDialog;
-use crate::screens::snippets::{SnippetsDialog, TemplateFinder};
-use crate::screens::start_error::{StartError, StartErrorProps};
-use crate::screens::team::{BeAway, JoinDialog, SyncDialog};
-use crate::screens::trash::TrashDialog;
+use crate::state::browser::is_in_browser;
 
-/// What nobody asked for yet waits so long for the first screen, in milliseconds.
-const AFTER_THE_FIRST_SCREEN_MS: u32 = 100;
-
-/// Something whose code comes later.
-#[derive(Clone, PartialEq)]
-pub enum Part {
-    Screen(Route),
-    Welcome,
-    /// Creates the vault, then calls back.
-    VaultSetup(Callback<()>),
-    StartError(StartErrorProps),
-    /// Nothing, unless the world changed a time.
-    ZoneChanges,
-    Recommendations,
-    /// Nothing, unless planned drafts wait for a review.
-    PlannedWeek,
-    /// Nothing, unless an upcoming post contradicts the facts.
-    OutdatedPosts,
-    /// Whether the chat panel is open, and what closes it.
-    Ask(bool, Callback<()>),
-    /// Nothing, unless the server of the open organisation refused something.
-    Attention,
-    /// Nothing, unless a rule has something for Today.
-    Automations,
-    /// Closed until somebody opens one.
-    Dialogs(Box<DialogsProps>),
-}
-
-/// The code did not come.
-#[derive(Debug)]
-struct Missing;
-
-impl From<SplitLoaderError> for Missing {
-    fn from(_: SplitLoaderError) -> Self {
-        Self
-    }
-}
-
-mod split {
-    use super::{Html, Missing, Part, wasm_split};
-
-    #[wasm_split(later, fallible, preload(fetch))]
-    pub fn draw(part: Part) -> Result<Html, Missing> {
-        Ok(super::html_of(part))
-    }
-}
-
-fn html_of(part: Part) -> Html {
-    match part {
-        Part::Screen(route) => screens::draw(route),
-        Part::Attention => {
-            html! { <><screens::today::FailingJobs /><BackupNotice /><screens::plan::PlanNotice /><screens::team::AttentionCard /></> }
-        }
-        Part::Automations => html! { <screens::automations::AutomationsToday /> },
-        Part::ZoneChanges => html! { <screens::zones::ZoneChanges /> },
-        Part::Recommendations => html! { <screens::recommendations::Recommendations /> },
-        Part::PlannedWeek => html! { <screens::week_plan::PlannedWeek /> },
-        Part::Ask(open, onclose) => html! { <screens::ask::AskPanel {open} {onclose} /> },
-        Part::OutdatedPosts => html! { <screens::facts::OutdatedPosts /> },
-        Part::Welcome => html! { <screens::welcome::WelcomeScreen /> },
-        Part::VaultSetup(ondone) => html! { <screens::vault::VaultSetup {ondone} /> },
-        Part::StartError(props) => html! { <StartError ..props /> },
-        Part::Dialogs(props) => html! { <Dialogs ..*props /> },
-    }
-}
-
-/// The dialogs that open over any screen.
-#[component]
-fn Dialogs(props: &DialogsProps) -> Html {
-    let DialogsProps {
-        shortcuts,
-        import,
-        export,
-        everything,
-        series,
-        trash,
-        queues,
-        campaigns,
-        contacts,
-        repost,
-        snippets,
-        template,
-        sync,
-        away,
-        backups,
-        result,
-        on_result_closed,
-        invitation,
-        on_invitation_over,
-    } = props.clone();
-    html! {
-        <>
-            <ExportDialog open={export.is_open} onclose={export.close} />
-            <EverythingDialog open={everything.is_open} onclose={everything.close} />
-            <SeriesDialog open={series.is_open} onclose={series.close} />
-            <TrashDialog open={trash.is_open} onclose={trash.close} />
-            <QueuesDialog open={queues.is_open} onclose={queues.close} />
-            <SnippetsDialog open={snippets.is_open} onclose={snippets.close} />
-            <TemplateFinder open={template.is_open} onclose={template.close} onmanage={snippets.open} />
-            <ImportDialog open={import.is_open} onclose={import.close} />
-            <SyncDialog open={sync.is_open} onclose={sync.close} />
-            if campaigns.is_open { <screens::campaigns::CampaignsDialog onclose={campaigns.close} /> }
-            if contacts.is_open { <ContactsDialog onclose={contacts.close} /> }
-            if repost.is_open { <screens::reposts::RepostDialog onclose={repost.close} /> }
-            if away.is_open { <BeAway onclose={away.close} /> }
-            if let Some(invitation) = invitation { <JoinDialog {invitation} onclose={on_invitation_over} /> }
-            if backups.is_open { <BackupsDialog onclose={backups.close} /> }
-            if let Some(id) = result { <ResultDialog {id} onclose={on_result_closed} /> }
-            <screens::week_plan::PlanWeekCommand />
-            <AddDialog />
-            <Shortcuts open={shortcuts.is_open} onclose={shortcuts.close} />
-        </>
-    }
-}
+/// The rest of Today waits this long for the first screen.
+const REST_OF_TODAY_MS: u32 = 100;
+/// The calendar and Compose wait this long for the rest of Today.
+const AHEAD_MS: u32 = 500;
 
 thread_local! {
-    static IS_THERE: Cell<bool> = const { Cell::new(false) };
-    /// How many parts somebody waits for.
-    static AWAITED: Cell<u32> = const { Cell::new(0) };
+    static LOADED: RefCell<Vec<Group>> = const { RefCell::new(Vec::new()) };
+    /// One entry for each part that the user waits for.
+    static AWAITED: RefCell<Vec<Group>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Somebody asked for something that is still coming.
+fn is_loaded(group: Group) -> bool {
+    LOADED.with_borrow(|loaded| loaded.contains(&group))
+}
+
+/// The user asked for something that is still loading.
 pub fn is_awaited() -> bool {
-    // the count goes down in an effect, which may run only after what has come is shown
-    AWAITED.get() > 0 && !IS_THERE.get()
+    // an entry is removed in an effect, which may run only after the part is shown
+    AWAITED.with_borrow(|awaited| awaited.iter().any(|group| !is_loaded(*group)))
 }
 
-async fn fetch() -> Result<(), Missing> {
-    split::fetch().await?;
-    IS_THERE.set(true);
-    Ok(())
-}
-
-/// The code is there, so that this is done at the first attempt.
-fn draw(part: Part) -> Option<Html> {
-    let drawing = pin!(split::draw(part));
-    match drawing.poll(&mut Context::from_waker(Waker::noop())) {
-        Poll::Ready(drawn) => drawn.ok(),
-        Poll::Pending => None,
+/// Whether it worked. The next call tries again.
+async fn load(group: Group) -> bool {
+    let is_there = group.fetch().await.is_ok();
+    if is_there && !is_loaded(group) {
+        LOADED.with_borrow_mut(|loaded| loaded.push(group));
     }
+    is_there
+}
+
+/// Loads the calendar and Compose after the first screen, and any other screen when the pointer or the focus reaches a link to it.
+#[hook]
+pub fn use_loading_ahead() {
+    use_effect_with((), |()| {
+        spawn_local(async {
+            TimeoutFuture::new(AHEAD_MS).await;
+            // a tab outlives the program that serves it
+            let groups = if is_in_browser() { Group::ALL } else { &[Group::Planning] };
+            for group in groups {
+                load(*group).await;
+            }
+        });
+        let listeners = platform::document()
+            .map(|document| ["pointerover", "focusin"].map(|name| EventListener::new(&document, name, load_linked)));
+        move || drop(listeners)
+    });
+}
+
+fn load_linked(event: &Event) {
+    if let Some(group) = linked_group(event).filter(|group| !is_loaded(*group)) {
+        spawn_local(async move {
+            load(group).await;
+        });
+    }
+}
+
+fn linked_group(event: &Event) -> Option<Group> {
+    let link = event.target()?.dyn_into::<Element>().ok()?.closest("a[href^='#/']").ok()??;
+    let route = Route::recognize(link.get_attribute("href")?.strip_prefix('#')?)?;
+    Some(Group::of(&Part::Screen(route)))
 }
 
 #[derive(Properties, PartialEq)]
 pub struct LaterProps {
     pub part: Part,
-    /// Somebody waits for it.
+    /// The user waits for it. Otherwise only a part of Today is loaded, after the first screen.
     #[prop_or(true)]
     pub wanted: bool,
     /// What stands in its place until then.
@@ -186,44 +97,55 @@ pub struct LaterProps {
 /// Draws a part as soon as its code is there.
 #[component]
 pub fn Later(props: &LaterProps) -> Html {
-    let is_there = use_state_eq(|| IS_THERE.get());
-    let failed = use_state_eq(|| None::<Rc<ApiError>>);
-    let fetch_it = {
-        let (is_there, failed) = (is_there.setter(), failed.setter());
-        use_callback((), move |(), ()| {
-            let (is_there, failed) = (is_there.clone(), failed.clone());
+    let group = Group::of(&props.part);
+    let (is_there, redraw) = (is_loaded(group), use_force_update());
+    let failed = use_state_eq(|| None::<Group>);
+    let fetch = {
+        let failed = failed.setter();
+        use_callback(group, move |(), group| {
+            let (group, redraw, failed) = (*group, redraw.clone(), failed.clone());
+            failed.set(None);
             spawn_local(async move {
-                match fetch().await {
-                    Ok(()) => is_there.set(true),
-                    Err(Missing) => {
-                        failed.set(Some(Rc::new(ApiError::new(Code::Internal, "Part of the window failed to load."))));
-                    }
+                if load(group).await {
+                    redraw.force_update();
+                } else {
+                    failed.set(Some(group));
                 }
             });
         })
     };
     {
-        let fetch_it = fetch_it.clone();
-        use_effect_with((props.wanted, *is_there), move |(wanted, is_there)| {
-            let waiting = match (wanted, is_there) {
-                (_, true) => None,
-                (true, false) => {
-                    fetch_it.emit(());
+        let fetch = fetch.clone();
+        use_effect_with((!is_there).then_some((group, props.wanted)), move |missing| {
+            let timer = match missing {
+                Some((_, true)) => {
+                    fetch.emit(());
                     None
                 }
-                (false, false) => Some(Timeout::new(AFTER_THE_FIRST_SCREEN_MS, move || fetch_it.emit(()))),
+                Some((Group::Today, false)) => Some(Timeout::new(REST_OF_TODAY_MS, move || fetch.emit(()))),
+                _ => None,
             };
-            move || drop(waiting)
+            move || drop(timer)
         });
     }
-    use_effect_with(props.wanted && !*is_there && failed.is_none(), |waits| {
-        let waits = u32::from(*waits);
-        AWAITED.set(AWAITED.get() + waits);
-        move || AWAITED.set(AWAITED.get().saturating_sub(waits))
+    let has_failed = *failed == Some(group);
+    use_effect_with((props.wanted && !is_there && !has_failed).then_some(group), |awaited| {
+        let awaited = *awaited;
+        AWAITED.with_borrow_mut(|all| all.extend(awaited));
+        move || {
+            AWAITED.with_borrow_mut(|all| {
+                if let Some(at) = all.iter().position(|group| Some(*group) == awaited) {
+                    all.swap_remove(at);
+                }
+            });
+        }
     });
-    match (&*failed, is_there.then(|| draw(props.part.clone())).flatten()) {
-        (_, Some(drawn)) => drawn,
-        (Some(error), None) if props.wanted => html! { <ErrorPanel error={error.clone()} retry={fetch_it} /> },
-        _ => props.meanwhile.clone(),
+    match is_there.then(|| parts::draw(props.part.clone())).flatten() {
+        Some(drawn) => drawn,
+        None if has_failed && props.wanted => {
+            let error = Rc::new(ApiError::new(Code::Internal, "Part of the window failed to load."));
+            html! { <ErrorPanel {error} retry={fetch} /> }
+        }
+        None => props.meanwhile.clone(),
     }
 }

@@ -5,6 +5,7 @@ mod components;
 mod events;
 mod frame;
 mod later;
+mod parts;
 mod route;
 mod screens;
 

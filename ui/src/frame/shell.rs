@@ -26,7 +26,7 @@ use super::writing;
 use crate::backend::{invalidate, when_vault_is_needed};
 use crate::events::use_events;
 use crate::i18n::{Texts, use_texts};
-use crate::later::{Later, Part};
+use crate::later::{Later, Part, use_loading_ahead};
 use crate::platform;
 use crate::route::{Route, use_go};
 use crate::screen::Entry;
@@ -48,6 +48,7 @@ pub fn Shell(props: &ShellProps) -> Html {
     let offers = (*offers).clone();
     use_keyboard(offers.clone());
     use_focus_kept();
+    use_loading_ahead();
     use_midnight(props.clock.today());
     let welcomed = props.program.welcomed || props.program.sample;
     // one that comes before the welcome is over waits for its end
@@ -221,6 +222,7 @@ fn Frame(props: &FrameProps) -> Html {
         });
     }
     let intake = use_new_intake();
+    let has_dialog = dialogs.any_is_open() || intake.state().open;
     let leave = {
         let (toaster, go) = (toaster.clone(), go.clone());
         Callback::from(move |_: MouseEvent| leave_sample(&toaster, &go, false))
@@ -247,7 +249,8 @@ fn Frame(props: &FrameProps) -> Html {
             </div>
             <DraftsCommand />
             <Palette open={palette.is_open} onclose={palette.close} offers={props.offers.clone()} />
-            <Later wanted={dialogs.any_is_open()} part={Part::Dialogs(Box::new(dialogs))} />
+            <Later wanted=false part={Part::PlanWeekCommand} />
+            <Later wanted={has_dialog} part={Part::Dialogs(Box::new(dialogs))} />
         </ContextProvider<IntakeHandle>>
         </ContextProvider<OpenResult>>
         </KeptCalendar>

@@ -57,59 +57,6 @@ pub mod white_label;
 pub mod zones;
 
 pub use ui_state::screens::Route;
-use yew::prelude::*;
-
-use crate::backend::PersonaScope;
 
 /// The frame draws this one itself, so its code is in the first WASM file.
 pub use self::today::TodayScreen as FirstScreen;
-
-/// Only [`crate::later`] calls this, which keeps the screens' code out of the first WASM file.
-pub fn draw(route: Route) -> Html {
-    match route {
-        Route::Today => html! { <today::TodayScreen /> },
-        Route::Compose => html! { <compose::ComposeScreen /> },
-        Route::Calendar => html! { <calendar::CalendarScreen /> },
-        Route::Inbox => html! { <inbox::InboxScreen /> },
-        Route::Approvals => html! { <approvals::ApprovalsScreen /> },
-        Route::Insights => html! { <insights::InsightsScreen /> },
-        Route::Ideas => html! { <ideas::IdeasScreen /> },
-        Route::Trends => html! { <trends::TrendsScreen /> },
-        Route::Listening => html! { <listening::ListeningScreen /> },
-        Route::Library => html! { <library::LibraryScreen /> },
-        Route::Automations => html! { <automations::AutomationsScreen /> },
-        Route::Accounts => html! { <accounts::AccountsScreen /> },
-        Route::Personas | Route::Audiences | Route::Facts | Route::Queues | Route::Brand | Route::Shared => {
-            html! { <personas::PersonasScreen tab={route} /> }
-        }
-        Route::Website => html! { <website::WebsiteScreen /> },
-        Route::Team => {
-            html! { <ContextProvider<PersonaScope> context={PersonaScope(None)}><team::TeamScreen /></ContextProvider<PersonaScope>> }
-        }
-        Route::Settings
-        | Route::Publishing
-        | Route::Notifications
-        | Route::Ai
-        | Route::Data
-        | Route::Security
-        | Route::Advanced
-        | Route::About => html! { <settings::SettingsScreen page={route} /> },
-        Route::Help => html! { <help::HelpScreen /> },
-        Route::WeekPlan => html! { <week_plan::WeekPlanScreen /> },
-        Route::InstagramGrid => html! { <instagram_grid::InstagramGridScreen /> },
-        Route::Audit => html! { <audit::AuditScreen /> },
-        Route::Api => html! { <api::ApiScreen /> },
-        Route::WhiteLabel => html! { <white_label::WhiteLabelScreen /> },
-        Route::SingleSignOn => html! { <sso::SingleSignOnScreen /> },
-        Route::Privacy => html! { <privacy::PrivacyScreen /> },
-        Route::Plan => html! { <plan::PlanScreen /> },
-        Route::Plugins => html! { <plugins::PluginsScreen /> },
-        Route::Vault => html! { <vault::VaultScreen /> },
-        Route::Post { post } if post.is_edit() => html! { <edits::OpenEdit {post} /> },
-        Route::Post { post } if post.is_repost() => html! { <reposts::RepostScreen {post} /> },
-        Route::Post { post } if post.is_reply() => html! { <inbox::OpenReply {post} /> },
-        Route::Post { post } => html! { <compose::ComposeScreen post={Some(post)} /> },
-        // the frame draws these itself
-        Route::Welcome | Route::Nowhere => Html::default(),
-    }
-}

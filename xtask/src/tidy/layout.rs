@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 const SCREENS: &str = "ui/src/screens/";
 /// These name the screens that the frame mounts.
-const TABLE: &[&str] = &["ui/src/later.rs", "ui/src/app.rs"];
+const TABLE: &[&str] = &["ui/src/parts.rs", "ui/src/app.rs"];
 
 pub fn check(tracked: &Tracked) -> Vec<String> {
     let screens: BTreeSet<&str> =
@@ -74,7 +74,7 @@ mod tests {
             for folder in ["components", "state", "frame", "backend", "i18n"] {
                 assert_eq!(violations(&format!("ui/src/{folder}/a.rs"), code), 1, "{folder}: {code}");
             }
-            assert_eq!(violations("ui/src/later.rs", code), 0);
+            assert_eq!(violations("ui/src/parts.rs", code), 0);
             assert_eq!(violations("ui/src/screens/today/mod.rs", code), 0);
         }
     }

@@ -1,0 +1,243 @@
+//! Everything that the first screen doesn't need, and the group of WASM files that each part is in (ADR 200).
+//!
+//! A screen that is named anywhere in the frame or on Today ends up in the first file.
+
+use std::pin::pin;
+use std::task::{Context, Poll, Waker};
+
+use wasm_split_helpers::{SplitLoaderError, wasm_split};
+use yew::prelude::*;
+
+use crate::backend::PersonaScope;
+use crate::frame::{DialogsProps, Shortcuts};
+use crate::route::Route;
+use crate::screens;
+use crate::screens::backup::{BackupNotice, BackupsDialog};
+use crate::screens::contacts::ContactsDialog;
+use crate::screens::export::{EverythingDialog, ExportDialog};
+use crate::screens::import::ImportDialog;
+use crate::screens::insights::ResultDialog;
+use crate::screens::library::AddDialog;
+use crate::screens::queues::QueuesDialog;
+use crate::screens::series::SeriesDialog;
+use crate::screens::snippets::{SnippetsDialog, TemplateFinder};
+use crate::screens::start_error::{StartError, StartErrorProps};
+use crate::screens::team::{BeAway, JoinDialog, SyncDialog};
+use crate::screens::trash::TrashDialog;
+
+/// Something whose code comes later.
+#[derive(Clone, PartialEq)]
+pub enum Part {
+    Screen(Route),
+    Welcome,
+    /// Creates the vault, then calls back.
+    VaultSetup(Callback<()>),
+    StartError(StartErrorProps),
+    /// Nothing, unless the world changed a time.
+    ZoneChanges,
+    Recommendations,
+    /// Nothing, unless planned drafts wait for a review.
+    PlannedWeek,
+    /// Offers "Plan my week" in the palette.
+    PlanWeekCommand,
+    /// Nothing, unless an upcoming post contradicts the facts.
+    OutdatedPosts,
+    /// Whether the chat panel is open, and what closes it.
+    Ask(bool, Callback<()>),
+    /// Nothing, unless the server of the open organisation refused something.
+    Attention,
+    /// Nothing, unless a rule has something for Today.
+    Automations,
+    /// Closed until somebody opens one.
+    Dialogs(Box<DialogsProps>),
+}
+
+/// Makes each group a split point. Code that several groups use becomes one file for each combination of them, so a group names
+/// the one that it builds `on` and takes all of that one's code, which leaves few combinations.
+macro_rules! groups {
+    ($($group:ident in $module:ident on $base:ident { $($part:pat $(if $guard:expr)? => $html:expr,)+ })+) => {
+        /// Parts whose code is loaded together.
+        #[derive(Clone, Copy, PartialEq, Eq)]
+        pub enum Group {
+            $($group),+
+        }
+
+        impl Group {
+            pub const ALL: &[Self] = &[$(Self::$group),+];
+
+            #[allow(unused_variables, clippy::match_same_arms, reason = "the same patterns draw the parts")]
+            pub fn of(part: &Part) -> Self {
+                match part {
+                    $($($part $(if $guard)? => Self::$group,)+)+
+                }
+            }
+
+            pub async fn fetch(self) -> Result<(), SplitLoaderError> {
+                match self {
+                    $(Self::$group => $module::fetch().await,)+
+                }
+            }
+        }
+
+        /// `None` until the part's group has been fetched.
+        pub fn draw(part: Part) -> Option<Html> {
+            match Group::of(&part) {
+                $(Group::$group => at_once($module::draw(part)),)+
+            }
+        }
+
+        $(
+            #[inline(never)]
+            fn $module(part: Part) -> Html {
+                match part {
+                    $($part $(if $guard)? => $html,)+
+                    other => $base(other),
+                }
+            }
+
+            mod $module {
+                use super::{Html, Part, SplitLoaderError, wasm_split};
+
+                #[wasm_split($module, fallible, preload(fetch))]
+                pub fn draw(part: Part) -> Result<Html, SplitLoaderError> {
+                    Ok(super::$module(part))
+                }
+            }
+        )+
+    };
+}
+
+fn at_once(drawing: impl Future<Output = Result<Html, SplitLoaderError>>) -> Option<Html> {
+    match pin!(drawing).poll(&mut Context::from_waker(Waker::noop())) {
+        Poll::Ready(drawn) => drawn.ok(),
+        Poll::Pending => None,
+    }
+}
+
+fn nothing(_: Part) -> Html {
+    Html::default()
+}
+
+groups! {
+    Today in today on nothing {
+        Part::Attention => html! {
+            <><screens::today::FailingJobs /><BackupNotice /><screens::plan::PlanNotice /><screens::team::AttentionCard /></>
+        },
+        Part::Automations => html! { <screens::automations::AutomationsToday /> },
+        Part::ZoneChanges => html! { <screens::zones::ZoneChanges /> },
+        Part::Recommendations => html! { <screens::recommendations::Recommendations /> },
+        Part::PlannedWeek => html! { <screens::week_plan::PlannedWeek /> },
+        Part::PlanWeekCommand => html! { <screens::week_plan::PlanWeekCommand /> },
+        Part::OutdatedPosts => html! { <screens::facts::OutdatedPosts /> },
+        // the frame draws these itself
+        Part::Screen(Route::Today | Route::Welcome | Route::Nowhere) => Html::default(),
+    }
+    Start in start on today {
+        Part::Welcome => html! { <screens::welcome::WelcomeScreen /> },
+        Part::VaultSetup(ondone) => html! { <screens::vault::VaultSetup {ondone} /> },
+        Part::StartError(props) => html! { <StartError ..props /> },
+        Part::Screen(Route::Vault) => html! { <screens::vault::VaultScreen /> },
+    }
+    Review in review on planning {
+        Part::Screen(Route::Inbox) => html! { <screens::inbox::InboxScreen /> },
+        Part::Screen(Route::Approvals) => html! { <screens::approvals::ApprovalsScreen /> },
+        Part::Screen(Route::Ideas) => html! { <screens::ideas::IdeasScreen /> },
+        Part::Screen(Route::Library) => html! { <screens::library::LibraryScreen /> },
+        Part::Screen(Route::WeekPlan) => html! { <screens::week_plan::WeekPlanScreen /> },
+        Part::Screen(Route::InstagramGrid) => html! { <screens::instagram_grid::InstagramGridScreen /> },
+        Part::Screen(Route::Post { post }) if post.is_edit() => html! { <screens::edits::OpenEdit {post} /> },
+        Part::Screen(Route::Post { post }) if post.is_repost() => html! { <screens::reposts::RepostScreen {post} /> },
+        Part::Screen(Route::Post { post }) if post.is_reply() => html! { <screens::inbox::OpenReply {post} /> },
+    }
+    Planning in planning on today {
+        Part::Screen(Route::Calendar) => html! { <screens::calendar::CalendarScreen /> },
+        Part::Screen(Route::Compose) => html! { <screens::compose::ComposeScreen /> },
+        Part::Screen(Route::Post { post }) => html! { <screens::compose::ComposeScreen post={Some(post)} /> },
+    }
+    Insights in insights on planning {
+        Part::Screen(Route::Insights) => html! { <screens::insights::InsightsScreen /> },
+        Part::Screen(Route::Trends) => html! { <screens::trends::TrendsScreen /> },
+        Part::Screen(Route::Listening) => html! { <screens::listening::ListeningScreen /> },
+        Part::Screen(Route::Automations) => html! { <screens::automations::AutomationsScreen /> },
+    }
+    Settings in settings on planning {
+        Part::Screen(Route::Accounts) => html! { <screens::accounts::AccountsScreen /> },
+        Part::Screen(
+            tab @ (Route::Personas | Route::Audiences | Route::Facts | Route::Queues | Route::Brand | Route::Shared)
+        ) => html! { <screens::personas::PersonasScreen {tab} /> },
+        Part::Screen(Route::Website) => html! { <screens::website::WebsiteScreen /> },
+        Part::Screen(Route::Team) => html! {
+            <ContextProvider<PersonaScope> context={PersonaScope(None)}><screens::team::TeamScreen /></ContextProvider<PersonaScope>>
+        },
+        Part::Screen(
+            page @ (Route::Settings
+                | Route::Publishing
+                | Route::Notifications
+                | Route::Ai
+                | Route::Data
+                | Route::Security
+                | Route::Advanced
+                | Route::About)
+        ) => html! { <screens::settings::SettingsScreen {page} /> },
+        Part::Screen(Route::Audit) => html! { <screens::audit::AuditScreen /> },
+        Part::Screen(Route::Api) => html! { <screens::api::ApiScreen /> },
+        Part::Screen(Route::WhiteLabel) => html! { <screens::white_label::WhiteLabelScreen /> },
+        Part::Screen(Route::SingleSignOn) => html! { <screens::sso::SingleSignOnScreen /> },
+        Part::Screen(Route::Privacy) => html! { <screens::privacy::PrivacyScreen /> },
+        Part::Screen(Route::Plan) => html! { <screens::plan::PlanScreen /> },
+        Part::Screen(Route::Plugins) => html! { <screens::plugins::PluginsScreen /> },
+    }
+    Dialogs in dialogs on planning {
+        Part::Screen(Route::Help) => html! { <screens::help::HelpScreen /> },
+        Part::Ask(open, onclose) => html! { <screens::ask::AskPanel {open} {onclose} /> },
+        Part::Dialogs(props) => html! { <Dialogs ..*props /> },
+    }
+}
+
+/// The dialogs that open over any screen.
+#[component]
+fn Dialogs(props: &DialogsProps) -> Html {
+    let DialogsProps {
+        shortcuts,
+        import,
+        export,
+        everything,
+        series,
+        trash,
+        queues,
+        campaigns,
+        contacts,
+        repost,
+        snippets,
+        template,
+        sync,
+        away,
+        backups,
+        result,
+        on_result_closed,
+        invitation,
+        on_invitation_over,
+    } = props.clone();
+    html! {
+        <>
+            <ExportDialog open={export.is_open} onclose={export.close} />
+            <EverythingDialog open={everything.is_open} onclose={everything.close} />
+            <SeriesDialog open={series.is_open} onclose={series.close} />
+            <TrashDialog open={trash.is_open} onclose={trash.close} />
+            <QueuesDialog open={queues.is_open} onclose={queues.close} />
+            <SnippetsDialog open={snippets.is_open} onclose={snippets.close} />
+            <TemplateFinder open={template.is_open} onclose={template.close} onmanage={snippets.open} />
+            <ImportDialog open={import.is_open} onclose={import.close} />
+            <SyncDialog open={sync.is_open} onclose={sync.close} />
+            if campaigns.is_open { <screens::campaigns::CampaignsDialog onclose={campaigns.close} /> }
+            if contacts.is_open { <ContactsDialog onclose={contacts.close} /> }
+            if repost.is_open { <screens::reposts::RepostDialog onclose={repost.close} /> }
+            if away.is_open { <BeAway onclose={away.close} /> }
+            if let Some(invitation) = invitation { <JoinDialog {invitation} onclose={on_invitation_over} /> }
+            if backups.is_open { <BackupsDialog onclose={backups.close} /> }
+            if let Some(id) = result { <ResultDialog {id} onclose={on_result_closed} /> }
+            <AddDialog />
+            <Shortcuts open={shortcuts.is_open} onclose={shortcuts.close} />
+        </>
+    }
+}
