@@ -1,6 +1,6 @@
 //! `cargo xtask bench`: how fast and how large the program is.
 
-use crate::process::{cargo, cargo_dev, cargo_target, run as execute, step};
+use crate::process::{cargo_dev, cargo_target, run as execute, step};
 use crate::session::Session;
 use crate::{counterparts, dist, prerequisites, ui};
 use anyhow::Result;
@@ -61,13 +61,12 @@ fn plugin_calls(sendoff: &std::path::Path) -> Result<()> {
 /// Only the server is optimised. Its driver is cheap in a development build, and prints its own share of the CPU.
 pub fn server() -> Result<()> {
     counterparts::install_pouchdb()?;
-    step("server (release)");
-    execute(cargo().args(["build", "--release", "--locked", "--package", "server", "--bin", "sendoff-server"]))?;
+    let server = crate::shipped::build("sendoff-server")?;
     step("benchmark driver");
     execute(cargo_dev("build").args(["--package", "testkit", "--example", "bench-server"]))?;
     step("measuring");
     let built = cargo_target()?;
     let mut driver = Command::new(built.join(dist::executable("debug/examples/bench-server")));
-    driver.env("SENDOFF_TEST_SERVER", built.join(dist::executable("release/sendoff-server")));
+    driver.env("SENDOFF_TEST_SERVER", server);
     execute(driver.env("SENDOFF_COUNTERPARTS", counterparts::folder()))
 }

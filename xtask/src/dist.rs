@@ -1,7 +1,7 @@
 //! `cargo xtask dist`: the installers of this system, with the command line in them.
 
-use crate::process::{cargo, cargo_target, note, output, root, run as execute, step, target};
-use crate::{plugins, prerequisites, ui};
+use crate::process::{cargo_target, note, output, root, run as execute, step, target};
+use crate::{plugins, prerequisites, shipped, ui};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use std::env::consts::EXE_SUFFIX;
@@ -58,15 +58,15 @@ pub fn run(args: &Args) -> Result<()> {
 /// Every cargo call selects both packages. Apart, their libraries would have different features and be compiled twice.
 pub fn build(more: &[&str]) -> Result<PathBuf> {
     prerequisites::for_building()?;
-    let programs = || {
-        let mut build = cargo();
+    let programs = || -> Result<Command> {
+        let mut build = shipped::cargo()?;
         build.args(["build", "--locked", "--profile", "dist", "--package", "sendoff", "--package", "sendoff-cli"]);
         build.args(["--features", "sendoff/custom-protocol"]);
-        build
+        Ok(build)
     };
-    ui::build_beside_engine(ui::Profile::Release, &mut programs())?;
+    ui::build_beside_engine(ui::Profile::Release, &mut programs()?)?;
     step("programs (dist)");
-    execute(programs().arg("--bins").args(more))?;
+    execute(programs()?.arg("--bins").args(more))?;
     let built = cargo_target()?.join("dist");
     plugins::build_into(&built)?;
     ui::copy_into(&built)?;
@@ -114,8 +114,12 @@ fn stage(args: &Args) -> Result<PathBuf> {
         [(CLI, Some(&cli)), (LLAMA_SERVER, args.llama_server.as_ref()), (WHISPER_CLI, args.whisper_cli.as_ref())]
     {
         let Some(file) = file else { continue };
+        shipped::check(file)?;
         fs::copy(file, stage.join(executable(&format!("{name}-{}", host.trim()))))?;
         sidecars.push(stage.join(name));
+    }
+    for name in [ui::FOLDER, &executable(DESKTOP)] {
+        shipped::check(&built.join(name))?;
     }
     let config = stage.join("config.json");
     fs::write(&config, configuration(&sidecars, &built.join(plugins::FOLDER), update_key.as_deref()).to_string())?;

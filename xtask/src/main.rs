@@ -17,6 +17,7 @@ mod prerequisites;
 mod process;
 mod run;
 mod session;
+mod shipped;
 mod shots;
 mod sim;
 mod suite;
@@ -48,6 +49,11 @@ enum Command {
     Install(install::Args),
     /// Build this system's installers into target/installers
     Dist(dist::Args),
+    /// Build one program for the archives and images into target/release
+    Program {
+        #[arg(value_parser = shipped::PROGRAMS)]
+        name: String,
+    },
     /// Build the interface into target/ui-dist
     Ui(UiArgs),
     /// Build the plug-ins that ship with Sendoff into target/plugins/catalogue
@@ -172,6 +178,7 @@ fn main() -> ExitCode {
         Command::Run(args) => return run::run(args.release, &args.args),
         Command::Install(args) => install::run(&args),
         Command::Dist(args) => dist::run(&args),
+        Command::Program { name } => shipped::build(&name).map(drop),
         Command::Ui(args) if args.quick => ui::build(ui::Profile::Quick),
         Command::Ui(args) => ui::build(if args.dev { ui::Profile::Dev } else { ui::Profile::Release }),
         Command::Plugins { lint: true } => plugins::lint(),

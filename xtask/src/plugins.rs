@@ -1,8 +1,8 @@
 //! `cargo xtask plugins`: builds `plugins/` into the built-in catalogue. The program reads that folder when it runs, so a changed
 //! plug-in rebuilds nothing else.
 
-use crate::prerequisites;
 use crate::process::{cargo, output, root, run, step, target};
+use crate::{prerequisites, shipped};
 use anyhow::{Context, Result};
 use serde::Deserialize;
 use std::fs;
@@ -20,8 +20,7 @@ struct Artifact {
     filenames: Vec<PathBuf>,
 }
 
-fn in_plugins(arguments: &[&str]) -> Command {
-    let mut command = cargo();
+fn in_plugins(mut command: Command, arguments: &[&str]) -> Command {
     command.current_dir(root().join("plugins")).env("CARGO_TARGET_DIR", target().join("plugins")).args(arguments);
     command
 }
@@ -30,15 +29,7 @@ fn in_plugins(arguments: &[&str]) -> Command {
 pub fn build() -> Result<PathBuf> {
     prerequisites::rust_target(WASM)?;
     step("plug-ins");
-    let mut build = in_plugins(&["build", "--locked", "--release", "--target", WASM]);
-    // panic messages must not contain the builder's folders; the last matching prefix wins
-    let cargo_home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
-    let folders = [(std::env::home_dir(), "home"), (cargo_home, "cargo"), (Some(root()), "sendoff")];
-    let flags: Vec<_> = folders
-        .into_iter()
-        .filter_map(|(folder, name)| Some(format!("--remap-path-prefix={}={name}", folder?.display())))
-        .collect();
-    build.arg("--config").arg(format!("target.{WASM}.rustflags={}", serde_json::to_string(&flags)?));
+    let mut build = in_plugins(shipped::cargo()?, &["build", "--locked", "--release", "--target", WASM]);
     let messages = output(build.arg("--message-format=json-render-diagnostics"))?;
     let catalogue = target().join("plugins/catalogue");
     crate::dist::recreate(&catalogue)?;
@@ -50,14 +41,15 @@ pub fn build() -> Result<PathBuf> {
         fs::copy(folder.join("plugin.toml"), copy.with_extension("toml"))
             .with_context(|| format!("{} has no plugin.toml", folder.display()))?;
     }
+    shipped::check(&catalogue)?;
     Ok(catalogue)
 }
 
 pub fn lint() -> Result<()> {
     prerequisites::rust_target(WASM)?;
     step("plug-ins: format and lints");
-    run(&mut in_plugins(&["fmt", "--check"]))?;
-    run(&mut in_plugins(&["clippy", "--locked", "--release", "--target", WASM, "--", "-D", "warnings"]))
+    run(&mut in_plugins(cargo(), &["fmt", "--check"]))?;
+    run(&mut in_plugins(cargo(), &["clippy", "--locked", "--release", "--target", WASM, "--", "-D", "warnings"]))
 }
 
 /// Builds the catalogue and puts it beside the executables in `programs`.

@@ -1,7 +1,7 @@
 //! `cargo xtask run`: from a fresh machine to the open window, or to a link for a browser where there is no screen.
 
-use crate::process::{beside, cargo, cargo_dev, cargo_target, exit_code, note, run as execute, step};
-use crate::{dist, plugins, prerequisites, texts, ui};
+use crate::process::{beside, cargo_dev, cargo_target, exit_code, note, run as execute, step};
+use crate::{dist, plugins, prerequisites, shipped, texts, ui};
 use anyhow::{Context, Result};
 use std::path::PathBuf;
 use std::process::{Command, ExitCode};
@@ -54,7 +54,10 @@ fn prepare_command_line(release: bool) -> Result<PathBuf> {
     }
     prerequisites::for_building()?;
     if release {
-        ui::build_beside_engine(ui::Profile::Release, cargo().args(["build", "--locked", "--profile", "dist"]))?;
+        ui::build_beside_engine(
+            ui::Profile::Release,
+            shipped::cargo()?.args(["build", "--locked", "--profile", "dist"]),
+        )?;
     } else {
         ui::build_beside_engine(ui::Profile::Quick, &mut cargo_dev("build"))?;
     }

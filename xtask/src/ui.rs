@@ -81,7 +81,8 @@ pub fn build(profile: Profile) -> Result<()> {
     prepare_texts(profile)?;
     rust_target(WASM_TARGET)?;
     step(&format!("interface: WASM ({})", profile.cargo_name()));
-    run(cargo().args(["build", "--package", PACKAGE, "--target", WASM_TARGET, "--profile", profile.cargo_name()]))?;
+    let mut build = if profile == Profile::Release { crate::shipped::cargo()? } else { cargo() };
+    run(build.args(["build", "--package", PACKAGE, "--target", WASM_TARGET, "--profile", profile.cargo_name()]))?;
     let wasm = cargo_target()?.join(WASM_TARGET).join(profile.folder()).join(format!("{PACKAGE}.wasm"));
 
     let glue = target().join("ui-bindgen");

@@ -29,7 +29,7 @@ pub fn build(release: bool) -> Result<()> {
     prepare()?;
     ui::build(if release { ui::Profile::Release } else { ui::Profile::Quick })?;
     step("Windows executables");
-    let mut build = cargo();
+    let mut build = if release { crate::shipped::cargo()? } else { cargo() };
     build.args(["build", "--target", TARGET, "--package", "sendoff", "--package", "sendoff-cli", "--bins"]);
     build.args(["--features", "sendoff/custom-protocol"]);
     if release {
