@@ -68,6 +68,23 @@ fn an_open_draft_stays_with_its_client(window: &Window, florist: &Value) {
     until("the draft is saved", PATIENCE, || (window.call("list_posts", &request)["total"] == 1).then_some(()));
 }
 
+fn a_post_is_offered_nothing_of_the_other_client(window: &Window, bakery: &Value, florist: &Value) {
+    for (persona, name) in [(bakery, "Bread lovers"), (florist, "Wedding planners")] {
+        window.call("save_audience", &json!({ "audience": null, "text": { "name": name, "personas": [persona] } }));
+    }
+    let base = json!({ "parts": [{ "text": "Roses", "images": [] }], "content_warning": "", "visibility": "public" });
+    let draft = json!({ "title": "", "persona": florist, "base": base, "targets": [] });
+    let post = window.call("create_post", &json!({ "draft": draft }))["post"].take();
+    window.show(&format!("#/compose/{}", post.as_str().unwrap()), "textarea");
+    is_chosen(window, "All personas");
+    window.find("//*[@id='post-audience'][option[.='Wedding planners']][not(option[.='Bread lovers'])]");
+    let offers = "return [...document.querySelectorAll('.account-offer')].map(offer => offer.title).join()";
+    let offers = window.script(offers, &[]).to_string();
+    assert!(offers.contains("florist") && !offers.contains("bakery"), "{offers}");
+    window.show("#/", "#persona-rows");
+    window.call("delete_post", &json!({ "post": post }));
+}
+
 fn a_new_idea_belongs_to_the_client(window: &Window) {
     window.show("#/ideas", ".board");
     window.find("//*[contains(@class, 'board-column')]//input").write(&format!("Rye week{}", key::ENTER));
@@ -88,6 +105,7 @@ fn the_window_shows_one_client_at_a_time() {
     window.resize(1280, 800);
     let (bakery, bakery_draft) = add_client(&window, "Bakery", 4321);
     let (florist, _) = add_client(&window, "Florist", 2468);
+    a_post_is_offered_nothing_of_the_other_client(&window, &bakery, &florist);
     each_gets_its_own_report(&window);
     an_open_draft_stays_with_its_client(&window, &florist);
     a_new_idea_belongs_to_the_client(&window);

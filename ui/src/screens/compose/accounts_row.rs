@@ -52,8 +52,10 @@ pub fn AccountsRow(props: &RowProps) -> Html {
             }
         }
     });
-    let is_one_click = |id| !props.locked && offered.len() <= OFFERED_MAX && !outline.goes_to(id);
-    let others = offered.iter().filter(|account| is_one_click(account.id)).map(|account| {
+    // another persona's accounts are only in the menu, so that a stray click can't post for the wrong client
+    let own = offered.iter().filter(|account| account.owners.shows_for(outline.persona));
+    let is_one_click = !props.locked && own.clone().count() <= OFFERED_MAX;
+    let others = own.filter(|account| is_one_click && !outline.goes_to(account.id)).map(|account| {
         let (id, label) = (account.id, t.account_add(&name(account)));
         let onclick = props.on_edit.reform(move |_: MouseEvent| Edit::Toggle(id));
         html! {

@@ -7,6 +7,7 @@ use domain::id::{AccountId, PersonaId};
 use yew::prelude::*;
 
 use super::desk::{Sheet, use_sheet};
+use crate::backend::PersonaScope;
 use crate::frame::context::use_toaster;
 use crate::frame::persona::{name_of, use_persona, use_reveal};
 
@@ -48,4 +49,19 @@ pub fn FollowPersona(props: &Props) -> Html {
         }
     });
     Html::default()
+}
+
+#[derive(Properties, PartialEq)]
+pub struct ScopeProps {
+    pub sheet: Rc<Sheet>,
+    pub children: Html,
+}
+
+/// Limits the files, snippets and audiences that the editor offers to the post's persona, even while the window shows all.
+#[component]
+pub fn PostScope(props: &ScopeProps) -> Html {
+    let (chosen, named) = (use_persona(), use_sheet(&props.sheet, |sheet| sheet.pipeline().draft().persona));
+    html! {
+        <ContextProvider<PersonaScope> context={PersonaScope(chosen.or(*named))}>{ props.children.clone() }</ContextProvider<PersonaScope>>
+    }
 }

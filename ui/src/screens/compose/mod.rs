@@ -69,7 +69,7 @@ use self::desk::Sheet;
 pub use self::desk::{Wish, wish, write_in};
 use self::editor::Editor;
 pub use self::emoji::EmojiFinder;
-use self::follow::FollowPersona;
+use self::follow::{FollowPersona, PostScope};
 pub use self::history::{Changed, changes, compare, use_names};
 use self::host::Hosted;
 pub use self::host::{Host, HostedEditor, Scheduled};
@@ -212,9 +212,11 @@ pub fn ComposeScreen(props: &Props) -> Html {
             (Some(sheet), Some(accounts), Some(personas)) => html! {
                 <>
                     <FollowPersona key={format!("follow {}", sheet.number())} sheet={(*sheet).clone()} personas={personas.clone()} {onleave} />
-                    <Editor key={sheet.number()} sheet={(*sheet).clone()} {jobs} {media} schedule={current.as_ref().and_then(|view| view.post.schedule.clone())} held={current.as_ref().is_some_and(|view| view.post.held)} merge={(*merge).clone()}
-                        series={current.as_ref().and_then(|view| view.series.clone())} idea={current.and_then(|view| view.idea.clone())}
-                        accounts={accounts.clone()} personas={personas.clone()} />
+                    <PostScope key={sheet.number()} sheet={(*sheet).clone()}>
+                        <Editor sheet={(*sheet).clone()} {jobs} {media} schedule={current.as_ref().and_then(|view| view.post.schedule.clone())} held={current.as_ref().is_some_and(|view| view.post.held)} merge={(*merge).clone()}
+                            series={current.as_ref().and_then(|view| view.series.clone())} idea={current.and_then(|view| view.idea.clone())}
+                            accounts={accounts.clone()} personas={personas.clone()} />
+                    </PostScope>
                 </>
             },
             _ => skeleton,
