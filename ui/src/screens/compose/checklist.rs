@@ -22,6 +22,14 @@ use crate::i18n::use_texts;
 use crate::route::{Route, use_go};
 use crate::state::keys::Cmd;
 
+/// A problem after the name of its network or server, unless it starts with that name already.
+pub fn under_name(name: &str, separator: &'static str, problem: &str) -> Html {
+    match problem.strip_prefix(name).filter(|rest| rest.starts_with(' ')) {
+        Some(rest) => html! { <><b>{ name }</b>{ rest }</> },
+        None => html! { <><b>{ name }</b>{ separator }{ problem }</> },
+    }
+}
+
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub blockers: Rc<Vec<Blocker>>,
@@ -81,7 +89,7 @@ pub fn Checklist(props: &Props) -> Html {
         };
         let target = (blocker.layer, usize::try_from(blocker.part).unwrap_or(0));
         let onclick = props.on_go.reform(move |_: MouseEvent| target);
-        let text = html! { <><b>{ who }</b>{ " · " }{ place }{ sentence }</> };
+        let text = under_name(&who, " · ", &(place + &sentence));
         // each part is made to fit at once: behind the first of its lines
         let fits = violation.fixes().contains(&Fix::Fit) && !offered.contains(&target);
         let spot = props.spots.iter().find(|spot| fits && (spot.layer, spot.part) == target);

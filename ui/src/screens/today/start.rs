@@ -1,4 +1,3 @@
-use contract::accounts::ListAccounts;
 use contract::personas::ListPersonas;
 use contract::posts::Today;
 use contract::vault::VaultState;
@@ -9,6 +8,7 @@ use crate::backend::use_query;
 use crate::components::{Button, Glyph, Icon, Look, Section, To};
 use crate::frame::commands::open_sample;
 use crate::frame::context::{use_frame, use_program};
+use crate::frame::persona::use_accounts;
 use crate::frame::team::use_team;
 use crate::platform;
 use crate::route::{Route, use_go};
@@ -50,7 +50,7 @@ pub fn Checklist(props: &ChecklistProps) -> Html {
     let (go, plan_week) = (use_go(), use_plan_week());
     let program = use_program();
     let is_own = use_team().is_none() && !program.sample;
-    let connected = use_query(ListAccounts {}).data.is_some_and(|list| !list.is_empty());
+    let connected = use_accounts().data.is_some_and(|list| !list.is_empty());
     let has_persona = use_query(ListPersonas {}).data.is_some_and(|list| !list.is_empty());
     let redraw = use_force_update();
     let draft = props.draft.map_or(Route::Compose, |post| Route::Post { post });
@@ -64,7 +64,7 @@ pub fn Checklist(props: &ChecklistProps) -> Html {
         steps.push((saved, Route::Vault, Icon::Key, t.vault.key_title(), t.encryption.reminder()));
     }
     let done = steps.iter().filter(|(done, ..)| *done).count();
-    let complete = is_own && done == steps.len();
+    let (total, complete) = (steps.len(), is_own && done == steps.len());
     use_effect_with(complete, |complete| {
         if *complete {
             platform::remember(REMEMBERED, HIDDEN);
@@ -74,12 +74,14 @@ pub fn Checklist(props: &ChecklistProps) -> Html {
     if !is_own || complete || !wanted {
         return Html::default();
     }
+    // by then Today has posts to show, and the finished steps would push them out of view
+    steps.retain(|(done, ..)| !(*done && props.scheduled));
     let hide = props.onhide.reform(move |_: MouseEvent| {
         platform::remember(REMEMBERED, HIDDEN);
         redraw.force_update();
     });
     html! {
-        <Section title={t.today.start_title()} note={t.today.start_progress(done, steps.len())}>
+        <Section title={t.today.start_title()} note={t.today.start_progress(done, total)}>
             <div class="card start">
                 if !has_persona {
                     <To id="start-website" route={Route::Website} class="start-step start-website">

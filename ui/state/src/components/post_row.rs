@@ -12,11 +12,13 @@ pub fn networks(list: &[Network]) -> String {
     names.collect::<Vec<_>>().join(", ")
 }
 
-/// The start of a post's text on one line. Without a title of its own, the first line is the title and is left out.
+/// The start of a post's text on one line. The first line is left out if the row already shows it as the title.
 pub fn excerpt(draft: &domain::post::Draft) -> String {
     const WORDS_MAX: usize = 40;
     let words = draft.base.words();
-    let lines = words.trim_start().lines().skip(usize::from(draft.title.trim().is_empty()));
+    let (title, lines) = (draft.title.trim(), words.trim_start().lines());
+    let is_title = title.is_empty() || lines.clone().next().map(str::trim) == Some(title);
+    let lines = lines.skip(usize::from(is_title));
     lines.flat_map(str::split_whitespace).take(WORDS_MAX).collect::<Vec<_>>().join(" ")
 }
 
@@ -29,5 +31,15 @@ mod tests {
         assert_eq!(networks(&[Network::Mastodon, Network::Bluesky]), "Bluesky, Mastodon");
         assert_eq!(networks(&[Network::Bluesky, Network::Bluesky]), "Bluesky ×2");
         assert_eq!(networks(&[]), "");
+    }
+
+    #[test]
+    fn an_excerpt_does_not_repeat_the_title() {
+        let base = domain::post::Content::text("Rye is back\n\nFrom Friday.");
+        let titled =
+            |title: &str| domain::post::Draft { title: title.into(), base: base.clone(), ..Default::default() };
+        assert_eq!(excerpt(&titled("")), "From Friday.");
+        assert_eq!(excerpt(&titled("Rye is back")), "From Friday.");
+        assert_eq!(excerpt(&titled("Week 3")), "Rye is back From Friday.");
     }
 }

@@ -245,7 +245,7 @@ pub fn problem_lines(checks: &PartChecks, texts: &'static crate::i18n::Texts) ->
         let short = |number| if violation.rule.is_of_video() { t.video_short(number) } else { t.image_short(number) };
         let place = violation.image.map(|image| short(image + 1)).unwrap_or_default();
         let who = problem.server.clone().unwrap_or_else(|| problem.network.name().to_owned());
-        html! { <li><b>{ who }{ ": " }</b>{ place }{ sentence }</li> }
+        html! { <li>{ super::checklist::under_name(&who, ": ", &(place + &sentence)) }</li> }
     })
 }
 
