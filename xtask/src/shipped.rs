@@ -90,10 +90,10 @@ mod tests {
 
     #[test]
     fn the_users_flags_come_first_and_a_path_stays_one_flag() {
-        let ours = "--remap-path-prefix=/home/Ada Lee/sendoff=/sendoff";
+        let ours = "--remap-path-prefix=/srv/Ada Lee/sendoff=/sendoff";
         let with = |set: &[(&str, &str)]| {
             let variable = |name: &str| set.iter().find(|(key, _)| *key == name).map(|(_, value)| (*value).to_owned());
-            flags(variable, &[("/home/Ada Lee/sendoff".into(), "/sendoff")])
+            flags(variable, &[("/srv/Ada Lee/sendoff".into(), "/sendoff")])
         };
         assert_eq!(with(&[]), [ours]);
         assert_eq!(with(&[("RUSTFLAGS", " -C  lto ")]), ["-C", "lto", ours]);
@@ -104,16 +104,16 @@ mod tests {
     #[test]
     fn a_path_is_found_among_other_bytes_in_a_subfolder() {
         let shipped = tempfile::tempdir().unwrap();
-        let folders = spellings(&["/home/Zoë/sendoff".into(), "/app".into()]);
+        let folders = spellings(&["/srv/Zoë/sendoff".into(), "/app".into()]);
         fs::create_dir(shipped.path().join("plugins")).unwrap();
         fs::write(shipped.path().join("sendoff"), b"\xff/sendoff/crates/app/cli/src/main.rs\0").unwrap();
         search(shipped.path(), &folders).unwrap();
 
-        let module = [b"\0asm\xc3", "/home/Zoë/sendoff/plugins/lib.rs\0".as_bytes()].concat();
+        let module = [b"\0asm\xc3", "/srv/Zoë/sendoff/plugins/lib.rs\0".as_bytes()].concat();
         fs::write(shipped.path().join("plugins/ghost.wasm"), module).unwrap();
         let error = search(shipped.path(), &folders).unwrap_err().to_string();
         assert!(
-            error.ends_with("ghost.wasm holds a path of this computer: /home/Zoë/sendoff/plugins/lib.rs"),
+            error.ends_with("ghost.wasm holds a path of this computer: /srv/Zoë/sendoff/plugins/lib.rs"),
             "{error}"
         );
     }
