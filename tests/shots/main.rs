@@ -1,7 +1,7 @@
 //! `cargo xtask shots`: pictures of every screen from the real window, light and dark: with nothing in it, with the sample profile
 //! in two sizes, with ten thousand posts, and in a team.
 //!
-//! Arguments: the program, `sendoff`, the folder that the pictures go into, and optionally `team` or `manual [URL MODEL]` for only those.
+//! Arguments: the program, `sendoff`, the folder that the pictures go into, and optionally `team` or `manual` for only those.
 //! With `SENDOFF_SHOTS_LANGUAGE`, each screen is taken once, in that language.
 //! With `SENDOFF_TEST_ENGINE`, they are taken in that engine.
 
@@ -42,10 +42,8 @@ fn main() -> Result<()> {
     let place = profile.path().join("profile");
     let window = engine().open(&program, &place, &[]);
     let shots = Shots { window, folder };
-    if let [tour, model @ ..] = only.as_slice()
-        && tour == "manual"
-    {
-        return shots.manual(model);
+    if only == ["manual"] {
+        return shots.manual();
     }
     shots.welcome();
     shots.empty();

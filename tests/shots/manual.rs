@@ -1,79 +1,156 @@
-//! The README's pictures: the sample workspace, and a real model's answer in the assistant.
+//! The pictures of the README and the guide. Help reserves a shape of 8:5 for each.
 
 use std::time::Duration;
 
 use anyhow::{Context, Result};
 use serde_json::json;
-use testkit::until;
+use testkit::model::ScriptedModel;
+use testkit::sites::Site;
+use testkit::window::key;
 
-use crate::{READY, SIZES, Shots, insights, save};
+use crate::{READY, SIZES, Shots, click, connect, insights, save};
 
 const WORDY_POST: &str = "We are really happy to finally be able to tell you all that our home brewing class is back on \
     Saturday at 10 am. Tickets cost just £25, and you will also get to take home a bag of fresh coffee.";
-/// Enough for a local model without a graphics card.
+/// What this model (`Q4_0`, in llama.cpp) made of that post. It is replayed, so that the pictures need no model.
+const RECORDED: (&str, &str) = (
+    "SmolLM2-1.7B-Instruct",
+    "Our home brewing class is back on Saturday at 10 am. Tickets cost £25, and you will take home a bag of fresh coffee.",
+);
 const PATIENCE: Duration = Duration::from_secs(400);
 
 impl Shots {
-    pub fn manual(&self, model: &[String]) -> Result<()> {
+    pub fn manual(&self) -> Result<()> {
         let (window, [(width, height), _]) = (&self.window, SIZES);
         window.see("Welcome to Sendoff");
         window.resize(width, height);
-        window.call("finish_welcome", &json!({}));
+        self.first_steps();
         window.show("#/", READY);
         window.command("Open the sample workspace");
         window.see_within("nothing here is real", PATIENCE);
-
-        window.show("#/", READY);
-        window.see("Guji is here");
-        self.take("today", "light");
-        window.show("#/calendar", ".day .ev");
-        self.take("calendar", "dark");
+        self.screens();
+        self.writing()?;
+        // all seven days fit into this size
+        window.resize(1440, 900);
         window.show("#/calendar/plan", ".planned-post img");
-        self.take("week-plan", "light");
-        window.show("#/approvals", "#approve");
-        self.take("approvals", "light");
+        self.take("week-plan");
+        Ok(())
+    }
+
+    fn first_steps(&self) {
+        let (window, site) = (&self.window, Site::bakery());
+        window.call("change_settings", &json!({ "settings": { "private_servers": [site.exception()] } }));
+        window.wear("light");
+        self.take("welcome");
+        window.find("//*[@id='welcome-url']").write(&site.url());
+        window.press(&[key::ENTER]);
+        window.see_within("Here’s what Sendoff found", PATIENCE);
+        self.take("website");
+
+        window.show("#/accounts", READY);
+        connect(window);
+        self.take("connect");
+        window.find("//*[@id='choose-linkedin']").click();
+        self.take("connect-ways");
+        window.discard();
+        window.show("#/settings/publishing", READY);
+        self.take("publishing");
+        self.take_dialog("#/settings/data", "#backups", "backups");
+    }
+
+    fn screens(&self) {
+        let window = &self.window;
+        window.show("#/", READY);
+        window.wear("light");
+        window.see("Guji is here");
+        self.take("today");
+        window.button("History").click();
+        window.find("//dialog[@open]");
+        self.take("history");
+        window.discard();
+        for (name, route, ready) in [
+            ("calendar", "#/calendar", ".day .ev"),
+            ("approvals", "#/approvals", "#approve"),
+            ("team", "#/team", READY),
+            ("personas", "#/personas", "#edit-voice"),
+            ("facts", "#/facts", ".card.fact"),
+            ("automations", "#/automations", ".run-log"),
+        ] {
+            window.show(route, ready);
+            self.take(name);
+        }
+        window.press(&["e"]);
+        window.find("//dialog[@open]");
+        self.take("rule");
+        window.discard();
+
         window.show("#/insights", ".insights");
         insights(window, "1", "metrics");
-        self.take("insights", "light");
-        let post = window.richest_post("scheduled").context("the sample has no scheduled post")?;
-        window.show(&format!("#/compose/{post}"), "textarea");
-        self.take("compose", "light");
+        self.take("insights");
+        self.take_dialog("#/insights", "#open-report", "report");
 
         window.show("#/inbox", ".inbox-card");
         window.find("//button[@class='inbox-open'][contains(., '4817')]").click();
         window.see("1 other conversation with this person");
         window.find("//*[@id='inbox-reply']").write("A new bag is on its way today, Daniel. Sorry again!");
-        self.take("inbox", "light");
+        self.take("inbox");
+    }
 
-        if let [url, name] = model {
-            self.assistant(url, name);
-        }
+    fn writing(&self) -> Result<()> {
+        let window = &self.window;
+        let post = window.richest_post("scheduled").context("the sample has no scheduled post")?;
+        window.show(&format!("#/compose/{post}"), "textarea");
+        self.take("compose");
+
+        let persona = window.call("list_personas", &json!({})).pointer("/0/persona").cloned();
+        let persona = persona.context("the sample has no persona")?;
+        let account = persona.pointer("/text/accounts/0");
+        self.open_draft("Guji is here. It tastes of peach and jasmine.", persona.get("id"), account);
+        window.press(&[key::CONTROL, "g"]);
+        window.find("//img[@id='card-preview']");
+        self.take("card");
+        window.discard();
+
+        let (model, (name, answer)) = (ScriptedModel::start(), RECORDED);
+        model.will_say(&[answer]);
+        window.call("change_assistant", &json!({ "in_sample": true }));
+        window.call("choose_model", &json!({ "url": model.url(), "model": name }));
+        let accounts = window.call("list_accounts", &json!({}));
+        let mut accounts = accounts.as_array().into_iter().flatten().filter_map(|view| view.get("account"));
+        let bluesky = accounts.find(|account| account.get("network").is_some_and(|network| network == "bluesky"));
+        self.open_draft(WORDY_POST, None, bluesky.and_then(|account| account.get("id")));
+        window.command("Assistant: Shorten");
+        window.find("//*[@id='assistant-results']");
+        window.script("document.getElementById('assistant').scrollIntoView({ block: 'end' })", &[]);
+        self.take("assistant");
         Ok(())
     }
 
-    #[expect(clippy::indexing_slicing, reason = "a missing field of an answer ends the run")]
-    fn assistant(&self, url: &str, model: &str) {
-        let window = &self.window;
-        window.call("change_assistant", &json!({ "in_sample": true }));
-        window.call("choose_model", &json!({ "url": url, "model": model }));
-        let accounts = window.call("list_accounts", &json!({}));
-        let accounts = accounts.as_array().into_iter().flatten().map(|view| &view["account"]);
-        let bluesky = accounts.filter(|account| account["network"] == "bluesky").take(1);
-        let targets: Vec<_> = bluesky.map(|account| json!({ "account": account["id"], "variant": null })).collect();
-        let part = json!({ "text": WORDY_POST, "images": [] });
-        let base = json!({ "parts": [part], "content_warning": "", "visibility": "public" });
-        let draft = json!({ "title": "Brewing class", "persona": null, "base": base, "targets": targets });
-        let post = window.call("create_post", &json!({ "draft": draft }))["post"].take();
-        window.show(&format!("#/compose/{}", post.as_str().unwrap_or_default()), ".compose textarea");
-        window.command("Assistant: Shorten");
-        until("the model answers", PATIENCE, || window.look_for("//*[@id='assistant-results']").map(drop));
-        window.script("document.getElementById('assistant').scrollIntoView({ block: 'end' })", &[]);
-        self.take("assistant", "light");
+    fn open_draft(&self, text: &str, persona: Option<&serde_json::Value>, account: Option<&serde_json::Value>) {
+        let base = json!({ "parts": [{ "text": text, "images": [] }], "content_warning": "", "visibility": "public" });
+        let targets = json!([{ "account": account, "variant": null }]);
+        let draft = json!({ "title": "", "persona": persona, "base": base, "targets": targets });
+        let made = self.window.call("create_post", &json!({ "draft": draft }));
+        let post = made.get("post").and_then(|post| post.as_str()).unwrap_or_default();
+        // so that the editor that is waited for is this post's
+        self.window.show("#/", ".bar h1");
+        self.window.show(&format!("#/compose/{post}"), ".compose textarea");
     }
 
-    fn take(&self, name: &str, theme: &str) {
-        self.window.wear(theme);
+    fn take_dialog(&self, route: &str, button: &str, name: &str) {
+        self.window.show(route, button);
+        click(&self.window, button);
+        self.window.find("//dialog[@open]");
+        self.take(name);
+        self.window.discard();
+    }
+
+    fn take(&self, name: &str) {
+        let is_loaded = "return !document.querySelector('.skeleton, [aria-busy=true]')";
+        testkit::until("the screen has loaded", Duration::from_secs(60), || {
+            (self.window.script(is_loaded, &[]) == true).then_some(())
+        });
         self.window.settle();
-        save(&self.folder.join(format!("{name}-{theme}.png")), &self.window.picture());
+        save(&self.folder.join(format!("{name}.png")), &self.window.picture());
     }
 }

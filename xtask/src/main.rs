@@ -79,9 +79,9 @@ enum Command {
         /// A short tour in this language, such as `german` or `pseudo`, which also lists clipped text
         #[arg(long, conflicts_with = "team")]
         language: Option<String>,
-        /// Only those of the README and the guide, into docs/pictures. With a model's URL and name, also the assistant's answer
-        #[arg(long, alias = "readme", num_args = 0..=2, value_names = ["URL", "MODEL"], conflicts_with_all = ["team", "language"])]
-        manual: Option<Vec<String>>,
+        /// Only those of the README and the guide, into docs/pictures
+        #[arg(long, conflicts_with_all = ["team", "language"])]
+        manual: bool,
         /// Take them in this engine instead of the real window
         #[arg(long)]
         engine: Option<suite::Engine>,
@@ -188,9 +188,7 @@ fn main() -> ExitCode {
         Command::Supervise(args) => supervise::run(&args),
         Command::Prepare => test::run(&test::Args::build_only()),
         Command::Data => counterparts::install_data(),
-        Command::Shots { team, language, manual, engine } => {
-            shots::run(team, language.as_deref(), manual.as_deref(), engine)
-        }
+        Command::Shots { team, language, manual, engine } => shots::run(team, language.as_deref(), manual, engine),
         Command::Texts(args) => texts::run(&args),
         Command::Bench(args) if args.server => bench::server(),
         Command::Bench(args) => {

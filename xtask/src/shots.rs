@@ -4,19 +4,18 @@ use crate::process::{cargo_dev, cargo_target, root, run as execute, step, target
 use crate::session::Session;
 use crate::suite::Engine;
 use crate::{debian, prerequisites, texts, ui};
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 
 const COMPRESSOR: &str = "pngquant";
 
-pub fn run(only_team: bool, language: Option<&str>, manual: Option<&[String]>, engine: Option<Engine>) -> Result<()> {
+pub fn run(only_team: bool, language: Option<&str>, manual: bool, engine: Option<Engine>) -> Result<()> {
     if language == Some("pseudo") {
         texts::write_pseudo()?;
     }
-    if let Some(model) = manual {
-        ensure!(model.len() != 1, "--manual takes a model's URL and its name, or neither");
+    if manual {
         debian::ensure(&[COMPRESSOR])?;
     }
     prerequisites::for_testing()?;
@@ -35,12 +34,10 @@ pub fn run(only_team: bool, language: Option<&str>, manual: Option<&[String]>, e
     shots.env("SENDOFF_PLUGINS", crate::plugins::build()?);
     shots.env("SENDOFF_INTERFACE", ui::dist()).envs(engine.map(Engine::variable));
     shots.args(only_team.then_some("team"));
-    if let Some(model) = manual {
-        shots.arg("manual").args(model);
-    }
+    shots.args(manual.then_some("manual"));
     shots.envs(language.map(|language| ("SENDOFF_SHOTS_LANGUAGE", language)));
     execute(session.within(&mut shots))?;
-    if manual.is_some() { compress(&folder, &root().join("docs/pictures")) } else { Ok(()) }
+    if manual { compress(&folder, &root().join("docs/pictures")) } else { Ok(()) }
 }
 
 /// Help carries these pictures, and a palette makes each about a third of the size.

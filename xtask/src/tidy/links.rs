@@ -33,6 +33,13 @@ pub fn check(tracked: &Tracked, exists: impl Fn(&str) -> bool) -> Vec<String> {
             let (url, is_picture) = match event {
                 Event::Start(Tag::Link { dest_url, .. }) => (dest_url, false),
                 Event::Start(Tag::Image { dest_url, .. }) => (dest_url, true),
+                // how Help names a page that it lacks
+                Event::Code(path) if path.starts_with("docs/") && path.ends_with(".md") && !exists(&path) => {
+                    if PAGES.contains(&page.path.as_str()) {
+                        wrong.push(format!("{}: `{path}` leads to no file", page.path));
+                    }
+                    continue;
+                }
                 _ => continue,
             };
             let lacks_text = matches!(events.peek(), Some(Event::End(TagEnd::Image))) && is_picture;
@@ -113,6 +120,7 @@ mod tests {
     fn help_has_the_whole_guide_and_links_only_to_itself() {
         assert_eq!(problems("docs/guide/start.md", "[a](write.md) ![A](../pictures/a.png)"), "");
         assert!(problems("docs/guide/start.md", "[a](../dev/testing.md)").ends_with("that Help lacks"));
+        assert!(problems("docs/guide/start.md", "See `docs/server.md`.").ends_with("no file"));
         assert!(problems("docs/guide/new.md", "# New").contains("add it to Help"));
     }
 }

@@ -77,7 +77,7 @@ impl Writer<'_> {
                         .take_while(|event| !matches!(event, Event::End(TagEnd::Image)))
                         .filter_map(|event| if let Event::Text(text) = event { Some(text.to_string()) } else { None })
                         .collect();
-                    html! { <img src={picture(&dest_url)} {alt} loading="lazy" draggable="false" /> }
+                    html! { <img src={picture(&dest_url)} {alt} draggable="false" /> }
                 }
                 Event::Start(tag) => {
                     let children = self.children(events, matches!(tag, Tag::TableHead));
