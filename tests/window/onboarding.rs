@@ -145,10 +145,13 @@ fn connects_with_a_passphrase(window: &Window, pds: &Pds) {
 
 fn finds_help(window: &Window) {
     window.command("user guide");
-    window.find("//article/h2[.='User guide']");
+    window.find("//article/h2[.='Getting started']");
+    let picture = "const picture = document.querySelector('article img'); picture.scrollIntoView(); \
+                   return picture.naturalWidth > 0 && picture.alt !== ''";
+    until("the picture is shown", PATIENCE, || (window.script(picture, &[]) == true).then_some(()));
     inspect(window, "help");
-    window.find("//article//a[.='Importing posts']").click();
-    window.find("//article/h2[.='Importing posts']");
+    window.find("//article//a[.='Troubleshooting']").click();
+    window.find("//article/h2[.='Troubleshooting']");
     window.field("Search the manual").write("recurring posts");
     window.find("//*[@class='help-contents']/ul/li[1][starts-with(., 'Recurring posts')]");
     window.press(&[key::ENTER]);

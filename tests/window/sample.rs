@@ -1,4 +1,4 @@
-//! A tour of the sample business. Its pictures are the README's.
+//! A tour of the sample business.
 
 use serde_json::json;
 use testkit::until;
