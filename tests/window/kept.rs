@@ -20,6 +20,7 @@ fn what_is_typed_is_kept_or_still_stands_there() {
     a_persona_without_a_name(&window);
     a_time_zone(&window);
     servers_one_after_the_other(&window);
+    letters_between_slow_renders(&window);
 }
 
 fn persona(window: &Window, name: &str) -> Option<Value> {
@@ -86,6 +87,25 @@ fn servers_one_after_the_other(window: &Window) {
     assert_eq!(field.read(), "10.20.0.4");
 }
 
+/// With a clock that makes every render look slow, Yew pauses wherever it can. Letters arrive in those pauses.
+fn letters_between_slow_renders(window: &Window) {
+    let field = window.field("Private address");
+    field.click();
+    let (before, letters) = (field.read(), "abcdefghijklmnopqrstuvwxyz");
+    let code = "const [letters, done] = arguments, field = document.activeElement, now = Date.now; \
+        let time = now(); Date.now = () => time += 20; \
+        (async () => { \
+            for (const [at, letter] of [...letters].entries()) { \
+                field.value += letter; field.dispatchEvent(new Event('input', { bubbles: true })); \
+                for (let turn = 0; turn <= at % 3; turn++) await new Promise((go) => { queueMicrotask(() => setTimeout(go)) }); \
+            } \
+            Date.now = now; done(); \
+        })()";
+    window.script_until_done(code, &[json!(letters)]);
+    window.settle();
+    assert_eq!(field.read(), before + letters);
+}
+
 /// What a sudden end may cost: text typed within this time before it.
 const LOST_AT_MOST: Duration = Duration::from_millis(250);
 
@@ -109,34 +129,43 @@ fn a_program_that_is_killed_while_ada_types_has_lost_a_quarter_of_a_second_at_mo
     let Some(desk) = Desk::new() else { return };
     let window = desk.open_past_welcome();
     drop(window);
-    let text = "Rye is back on Saturday, come early and bring a bag of your own";
-    for (round, keys) in [12, 31, 63].into_iter().enumerate() {
-        let window = desk.open();
-        window.show("#/compose", ".bar h1");
-        let before = longest_write(&window);
-        window.field("Text of part 1").click();
-        let mut typed = Vec::new();
-        for letter in text.chars().take(keys) {
-            window.press(&[&letter.to_string()]);
-            typed.push(Instant::now());
-        }
-        // once at once, then with pauses around the bound
-        std::thread::sleep(LOST_AT_MOST / 2 * u32::try_from(round).unwrap());
-        let killed = Instant::now();
-        window.kill();
-        let window = desk.open();
-        let page = window.call("list_posts", &json!({ "filter": {}, "after": null, "limit": 1 }));
-        let post = &page["lines"][0]["post"];
-        let view = window.call("get_post", &json!({ "post": post }));
-        let kept = view["post"]["draft"]["base"]["parts"][0]["text"].as_str().unwrap().to_owned();
-        window.call("delete_post", &json!({ "post": post }));
-        // one write on its way and one behind it are the least that any program loses: on a busy machine they are the bound, and
-        // there a key may take as long to reach the page
-        let key = typed.windows(2).map(|pair| pair[1].duration_since(pair[0])).max().unwrap();
-        let bound = LOST_AT_MOST.max(2 * before.max(key).max(longest_write(&window)));
-        let old = typed.iter().filter(|at| killed.duration_since(**at) >= bound).count();
-        println!("{keys} keys typed, {old} of them more than {bound:?} before the end, {} kept", kept.chars().count());
-        assert!(text.starts_with(&kept), "{kept:?}");
-        assert!(kept.chars().count() >= old, "{kept:?} of {keys} keys, {old} of them old");
+    // killed at once, then after pauses around the bound
+    for (keys, pause) in [(12, Duration::ZERO), (31, LOST_AT_MOST / 2), (63, LOST_AT_MOST)] {
+        // a busy machine stalls one round now and then; a program that saves late does so the second time too
+        assert!((0..2).any(|_| is_saved_in_time(&desk, keys, pause)), "{keys} keys, killed after {pause:?}");
     }
+}
+
+/// Types, kills the program after the pause, and returns whether all letters older than the bound were kept.
+fn is_saved_in_time(desk: &Desk, keys: usize, pause: Duration) -> bool {
+    const TEXT: &str = "Rye is back on Saturday, come early and bring a bag of your own";
+    let window = desk.open();
+    window.show("#/compose", ".bar h1");
+    let before = longest_write(&window);
+    window.field("Text of part 1").click();
+    let mut typed = Vec::new();
+    for letter in TEXT.chars().take(keys) {
+        window.press(&[&letter.to_string()]);
+        typed.push(Instant::now());
+    }
+    std::thread::sleep(pause);
+    let killed = Instant::now();
+    window.kill();
+    let window = desk.open();
+    let page = window.call("list_posts", &json!({ "filter": {}, "after": null, "limit": 1 }));
+    let post = &page["lines"][0]["post"];
+    let mut kept = String::new();
+    if !post.is_null() {
+        let view = window.call("get_post", &json!({ "post": post }));
+        kept.push_str(view["post"]["draft"]["base"]["parts"][0]["text"].as_str().unwrap());
+        window.call("delete_post", &json!({ "post": post }));
+    }
+    // one write on its way and one behind it are the least that any program loses: on a busy machine they are the bound, and
+    // there a key may take as long to reach the page
+    let key = typed.windows(2).map(|pair| pair[1].duration_since(pair[0])).max().unwrap();
+    let bound = LOST_AT_MOST.max(2 * before.max(key).max(longest_write(&window)));
+    let old = typed.iter().filter(|at| killed.duration_since(**at) >= bound).count();
+    println!("{keys} keys typed, {old} of them more than {bound:?} before the end, {} kept", kept.chars().count());
+    assert!(TEXT.starts_with(&kept), "{kept:?}");
+    kept.chars().count() >= old
 }

@@ -1,7 +1,7 @@
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::{Glyph, Icon};
+use super::{Glyph, Icon, use_typed};
 use crate::i18n::use_texts;
 
 #[derive(Properties, PartialEq)]
@@ -86,7 +86,8 @@ pub struct TextInputProps {
 
 #[component]
 pub fn TextInput(props: &TextInputProps) -> Html {
-    let oninput = props.oninput.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+    let (value, oninput) = use_typed(props.value.clone(), props.oninput.clone());
+    let oninput = oninput.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let onkeydown = props.onenter.clone().map(|onenter| {
         Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Enter" {
@@ -111,7 +112,7 @@ pub fn TextInput(props: &TextInputProps) -> Html {
             id={props.id.clone()}
             class={classes!("input", props.class.clone())}
             type={props.kind.clone()}
-            value={props.value.clone()}
+            {value}
             placeholder={props.placeholder.clone()}
             disabled={props.disabled}
             readonly={props.readonly}
@@ -154,15 +155,15 @@ pub struct TextAreaProps {
 
 #[component]
 pub fn TextArea(props: &TextAreaProps) -> Html {
-    let oninput =
-        props.oninput.reform(|event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value());
+    let (value, oninput) = use_typed(props.value.clone(), props.oninput.clone());
+    let oninput = oninput.reform(|event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value());
     html! {
         <textarea
             ref={props.node.clone()}
             id={props.id.clone()}
             class={classes!("input", props.class.clone())}
             rows={props.rows.to_string()}
-            value={props.value.clone()}
+            {value}
             placeholder={props.placeholder.clone()}
             disabled={props.disabled}
             aria-invalid={props.wrong.then_some("true")}

@@ -17,7 +17,7 @@ use super::job::JobProgress;
 use super::settings::ModelDownload;
 use super::subtitles::Subtitles;
 use crate::backend::{Action, call};
-use crate::components::{Button, Icon, IconButton, Look, Notice, NoticeTone, Select, use_steady};
+use crate::components::{Button, Icon, IconButton, Look, Notice, NoticeTone, Select, use_steady, use_typed};
 use crate::i18n::use_texts;
 use crate::{files, platform};
 
@@ -187,6 +187,7 @@ fn Row(props: &RowProps) -> Html {
         }
     };
     let oninput = change(|line, text| line.sentence.text = text.replace('\n', " "));
+    let (text, oninput) = use_typed(text.into(), oninput);
     let oninput = oninput.reform(|event: InputEvent| event.target_unchecked_into::<HtmlTextAreaElement>().value());
     let set_start = change(|Line { sentence, .. }, typed| {
         sentence.start_ms = milliseconds(&typed).unwrap_or(sentence.start_ms);
