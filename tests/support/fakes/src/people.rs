@@ -1,6 +1,8 @@
 //! People with accounts at the real servers, and what they read there with other clients.
 
+use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Mutex, PoisonError};
 
 use reqwest::RequestBuilder;
 use reqwest::multipart::{Form, Part};
@@ -196,18 +198,27 @@ impl Mastodon {
         let url = format!("{}/api/v1/accounts/{id}/statuses?limit=40", self.url);
         let listed = answer(client().get(url).bearer_auth("ada_token"));
         let mut found: Vec<Value> = listed.as_array().expect("statuses").clone();
-        found.retain(|status| {
-            let (code, source) = crate::http::answer(self.source_request(status));
-            // another test may have deleted one of its own since the list was made
-            if code == 404 {
-                return false;
-            }
-            assert_eq!(code, 200, "{source}");
-            let source: Value = serde_json::from_str(&source).expect("JSON");
-            source["text"].as_str().is_some_and(|text| text.contains(words))
-        });
+        found.retain(|status| self.source_text(status).is_some_and(|text| text.contains(words)));
         found.reverse();
         found
+    }
+
+    /// `None` if another test has deleted the status meanwhile. Tests poll for forty statuses at a time, so each is asked for once.
+    fn source_text(&self, status: &Value) -> Option<String> {
+        static KNOWN: Mutex<BTreeMap<String, String>> = Mutex::new(BTreeMap::new());
+        let known = || KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
+        let version = format!("{} {} {} {}", self.url, status["id"], status["edited_at"], status["content"]);
+        if let Some(text) = known().get(&version) {
+            return Some(text.clone());
+        }
+        let (code, source) = crate::http::answer(self.source_request(status));
+        if code == 404 {
+            return None;
+        }
+        assert_eq!(code, 200, "{source}");
+        let text = serde_json::from_str::<Value>(&source).expect("JSON")["text"].as_str()?.to_owned();
+        known().insert(version, text.clone());
+        Some(text)
     }
 
     /// Uploads a PNG, and returns the path at which the server serves it.

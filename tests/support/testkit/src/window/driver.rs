@@ -322,6 +322,7 @@ impl Window {
             (inner == json!([width, height])).then_some(())
         };
         until("the window has its size", PATIENCE, fits);
+        self.wait_for_layout();
     }
 
     /// Zooms a page of 1280 by 800 pixels, as Ctrl and + do.
@@ -338,6 +339,17 @@ impl Window {
         until("the page is zoomed", PATIENCE, || {
             (self.script("return window.innerWidth", &[]) == 1280 / by).then_some(())
         });
+        self.wait_for_layout();
+    }
+
+    /// The page hears of a new size with its next frame, and renders again in the one after it.
+    fn wait_for_layout(&self) {
+        // a hidden window draws no frames
+        let code = format!(
+            "const done = () => {AFTER_EFFECTS}(arguments[0]); \
+             document.hidden ? done() : requestAnimationFrame(() => requestAnimationFrame(done))"
+        );
+        self.script_until_done(&code, &[]);
     }
 
     /// What the page shows, as PNG.
