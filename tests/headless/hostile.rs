@@ -118,14 +118,14 @@ fn hostile() -> Vec<Value> {
 fn mutations(request: &Value) -> Vec<Value> {
     let mut all = Vec::new();
     let mut places = vec![String::new()];
-    let (step, mut turn) = (suite::size(3, 1), request.to_string().len());
+    let (step, mut turn) = (suite::size(9, 1), request.to_string().len());
     while let Some(place) = places.pop() {
         match request.pointer(&place) {
             Some(Value::Object(fields)) => places.extend(fields.keys().map(|name| format!("{place}/{name}"))),
             Some(Value::Array(items)) => places.extend((0..items.len()).map(|index| format!("{place}/{index}"))),
             _ => {}
         }
-        // the default suite tries every third value, and starts with another one at each place
+        // the default suite tries every ninth value, and starts with another one at each place
         turn += 1;
         for value in hostile().into_iter().skip(turn % step).step_by(step) {
             let mut changed = request.clone();

@@ -20,8 +20,11 @@ fn no_screen_shuts_anybody_out() {
     let mut look = Look { window: &window, axe, found: Vec::new(), places: 0 };
     look.first_start();
     look.nothing_yet();
-    look.sample();
-    look.commands();
+    // in the default suite, the sample's tour and the features' own journeys check screens with content
+    if suite::is_full() {
+        look.sample();
+        look.commands();
+    }
     let found = look.found;
     assert!(found.is_empty(), "{} violations:\n\n{}", found.len(), found.join("\n\n"));
 }

@@ -16,6 +16,7 @@ mod plugins;
 mod prerequisites;
 mod process;
 mod run;
+mod selection;
 mod session;
 mod shipped;
 mod shots;

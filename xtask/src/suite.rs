@@ -2,6 +2,7 @@
 
 use crate::isolation::Isolation;
 use crate::process::{beside, note, output, step, target};
+use crate::selection::{self, Selection};
 use crate::session::Session;
 use crate::tally::{self, Tally};
 use anyhow::{Context, Result, bail};
@@ -12,8 +13,9 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-/// These take longest, so all others fit beside them.
-const FIRST: [&str; 2] = ["window", "headless"];
+const WINDOW: &str = "window";
+/// These take longest, so each starts a lane and all others follow.
+const FIRST: [&str; 2] = [WINDOW, "headless"];
 /// Their tests that put a bound on a measured time. They run one by one at the end, when nothing else uses the machine.
 const TIMED: [&str; 8] = [
     "assistant::facts::a_check_against_ten_thousand_passages_",
@@ -63,8 +65,10 @@ pub struct Program {
     folder: PathBuf,
     /// Built from a package's own sources, not from a file in `tests/`.
     is_unit_tests: bool,
-    /// The tests to run, if the program is split.
-    only: Vec<String>,
+    /// The tests to run, unless it is all.
+    only: Option<Vec<String>>,
+    /// How many tests are left to the full suite.
+    left_out: usize,
     /// Whether those are the [`TIMED`] ones.
     is_timed: bool,
     /// `None` leaves the choice to each window test.
@@ -77,39 +81,53 @@ pub fn programs(cargo_test: &mut Command, selection: &[&str]) -> Result<Vec<Prog
     output(cargo_test.stderr(Stdio::inherit()))?.lines().filter_map(|line| program(line).transpose()).collect()
 }
 
-/// Splits the longest programs in two, one half for each lane, so that both lanes stay busy to the end.
-/// Their [`TIMED`] tests become a third part.
-pub fn split_longest(programs: Vec<Program>) -> Result<Vec<Program>> {
-    let (longest, mut programs): (Vec<_>, Vec<_>) =
-        programs.into_iter().partition(|program| FIRST.contains(&program.name.as_str()));
-    let has_all = longest.len() == FIRST.len();
-    for program in longest {
-        let listed = output(Command::new(&program.executable).args(["--list", "--format", "terse"]))?;
-        let tests = listed.lines().filter_map(|line| line.strip_suffix(": test")).map(str::to_owned);
-        let (timed, tests): (Vec<_>, Vec<_>) = tests.partition(|test| TIMED.iter().any(|name| test.starts_with(name)));
+/// Narrows each program to the tests of the default or the full suite. The [`TIMED`] ones become a program of their own.
+pub fn select(programs: Vec<Program>, selection: &Selection, full: bool) -> Result<Vec<Program>> {
+    let has_all = FIRST.iter().all(|name| programs.iter().any(|program| program.name == *name));
+    let mut selected = Vec::new();
+    for program in programs {
+        if !selection.has_section(&program.name) {
+            selected.push(program);
+            continue;
+        }
+        let all = program.tests()?;
+        for line in selection.unused(&program.name, &all) {
+            note(&format!("{}: no test of {} matches {line}", selection::FILE, program.name));
+        }
+        let (tests, left_out): (Vec<_>, Vec<_>) =
+            all.into_iter().partition(|test| full || !selection.lists(&program.name, test));
+        let (timed, tests): (Vec<_>, Vec<_>) =
+            tests.into_iter().partition(|test| TIMED.iter().any(|name| test.starts_with(name)));
         if !timed.is_empty() {
-            programs.push(Program { only: timed, is_timed: true, ..program.clone() });
+            selected.push(Program { only: Some(timed), is_timed: true, ..program.clone() });
         }
-        for half in 0..2 {
-            let only = tests.iter().skip(half).step_by(2).cloned().collect();
-            programs.push(Program { only, ..program.clone() });
-        }
+        selected.push(Program { only: Some(tests), left_out: left_out.len(), ..program });
     }
-    let timed = programs.iter().filter(|program| program.is_timed).flat_map(|program| &program.only);
+    let timed = selected.iter().filter(|program| program.is_timed).flat_map(|program| program.only.iter().flatten());
     if has_all && let Some(name) = TIMED.iter().find(|name| !timed.clone().any(|test| test.starts_with(*name))) {
-        bail!("no test's name starts with {name}: update TIMED in xtask/src/suite.rs");
+        bail!("no selected test's name starts with {name}: update TIMED in xtask/src/suite.rs");
     }
-    Ok(programs)
+    Ok(selected)
 }
 
-/// Runs the window tests once in each of these engines, if there are any.
-pub fn in_engines(programs: Vec<Program>, engines: &[Engine]) -> Vec<Program> {
-    let (window, mut programs): (Vec<_>, Vec<_>) =
-        programs.into_iter().partition(|program| program.name == "window" && !engines.is_empty());
-    for engine in engines {
-        programs.extend(window.iter().map(|program| Program { engine: Some(*engine), ..program.clone() }));
+/// The window journeys that the full suite runs once more, each in another engine than its usual one.
+pub fn in_other_engines(programs: &[Program], selection: &Selection) -> Vec<Program> {
+    let mut again = Vec::new();
+    for program in programs.iter().filter(|program| program.name == WINDOW && !program.is_timed) {
+        for engine in [Engine::Window, Engine::Chromium, Engine::ChromiumMac] {
+            let section = format!("again in {}", engine.variable().1);
+            let only = program.only.iter().flatten().filter(|test| selection.lists(&section, test)).cloned().collect();
+            again.push(Program { only: Some(only), engine: Some(engine), ..program.clone() });
+        }
     }
-    programs
+    again
+}
+
+/// Runs all window tests in this engine.
+pub fn in_engine(programs: &mut [Program], engine: Engine) {
+    for program in programs.iter_mut().filter(|program| program.name == WINDOW) {
+        program.engine = Some(engine);
+    }
 }
 
 /// What a message of cargo tells of a test program; most are about something else.
@@ -142,7 +160,8 @@ fn program(message: &str) -> Result<Option<Program>> {
         executable,
         folder: folder.to_path_buf(),
         is_unit_tests,
-        only: Vec::new(),
+        only: None,
+        left_out: 0,
         is_timed: false,
         engine: None,
     }))
@@ -240,6 +259,11 @@ impl Program {
         self.is_unit_tests
     }
 
+    fn tests(&self) -> Result<Vec<String>> {
+        let listed = output(Command::new(&self.executable).args(["--list", "--format", "terse"]))?;
+        Ok(listed.lines().filter_map(|line| line.strip_suffix(": test")).map(str::to_owned).collect())
+    }
+
     fn run(&self, isolation: Isolation, session: Option<&Session>, prepare: impl Fn(&mut Command)) -> Result<Finished> {
         let begun = Instant::now();
         let (mut tally, skip_log) = (Tally::default(), tempfile::NamedTempFile::new()?);
@@ -248,20 +272,22 @@ impl Program {
         if cfg!(target_os = "linux") {
             // this path stays valid if cargo replaces xtask meanwhile
             let isolated = std::mem::replace(&mut command, Command::new("/proc/self/exe"));
-            command.arg("supervise").arg(cpu_report.path()).arg(isolated.get_program());
+            command.arg("supervise").args((self.name != WINDOW).then_some("--yield"));
+            command.arg(cpu_report.path()).arg(isolated.get_program());
             command.arg("--").args(isolated.get_args()).stdin(Stdio::piped());
         }
         // most tests wait for servers more than they compute, but window tests take turns at the desktop
         let cores = std::thread::available_parallelism().map_or(2, usize::from);
-        let threads = if self.is_timed || self.name == "window" { 1 } else { cores * 3 / 2 };
+        let threads = if self.is_timed || self.name == WINDOW { 1 } else { cores * 3 / 2 };
         command.env("RUST_TEST_THREADS", threads.to_string());
         command.env("SENDOFF_SKIP_LOG", skip_log.path()).envs(self.engine.map(Engine::variable));
         prepare(command.current_dir(&self.folder));
         if let Some(session) = session {
             session.within(&mut command);
         }
-        if !self.only.is_empty() {
-            command.arg("--exact").args(&self.only);
+        if let Some(only) = &self.only {
+            // without any name, the harness would run all tests
+            command.arg("--exact").args(only).args(only.is_empty().then_some("none"));
         }
         let mut child =
             command.stdout(Stdio::piped()).spawn().with_context(|| format!("could not start {}", self.name))?;
@@ -294,6 +320,7 @@ impl Program {
         if !status.success() {
             tally.note_failure();
         }
+        tally.note_left_out(self.left_out);
         let name =
             self.engine.map_or_else(|| self.name.clone(), |engine| format!("{} ({})", self.name, engine.variable().1));
         let failed = (!status.success()).then(|| Failed { name: name.clone(), report });

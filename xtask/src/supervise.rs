@@ -2,7 +2,7 @@
 //! otherwise go to `init`, where they keep running and their CPU time isn't counted.
 
 use anyhow::{Result, ensure};
-use rustix::process::{Pid, Signal, WaitOptions, getpid, kill_process, set_child_subreaper, wait};
+use rustix::process::{Pid, Signal, WaitOptions, getpid, kill_process, nice, set_child_subreaper, wait};
 use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -11,9 +11,14 @@ use std::{fs, io, thread};
 
 /// Test servers stop and delete their data when the test program ends. They get this long.
 const GRACE: Duration = Duration::from_secs(5);
+/// About two fifths of the normal share: the tests that yield have time limits too.
+const NICENESS: i32 = 4;
 
 #[derive(Debug, clap::Args)]
 pub struct Args {
+    /// Lower its priority, so that a window test beside it doesn't wait for a core
+    #[arg(long = "yield")]
+    yields: bool,
     /// Receives the CPU seconds
     report: PathBuf,
     program: PathBuf,
@@ -24,6 +29,9 @@ pub struct Args {
 /// Closing standard input kills the program.
 pub fn run(args: &Args) -> Result<()> {
     set_child_subreaper(Some(getpid()))?;
+    if args.yields {
+        nice(NICENESS)?;
+    }
     let program = Pid::from_child(&Command::new(&args.program).args(&args.args).stdin(Stdio::null()).spawn()?);
     thread::spawn(move || io::copy(&mut io::stdin(), &mut io::sink()).map(|_| kill_process(program, Signal::KILL)));
     let (mut code, mut signal) = (None, None);

@@ -47,6 +47,11 @@ impl Tally {
         by_name.into_iter().zip(starts).map(|((name, end), start)| (name, end - start))
     }
 
+    /// Counts tests that the program wasn't asked to run. Call it after the program's last line.
+    pub fn note_left_out(&mut self, count: usize) {
+        self.skipped.extend(std::iter::repeat_n("runs only with --full".to_owned(), count));
+    }
+
     /// A program that crashes or hangs prints no result.
     pub fn note_failure(&mut self) {
         self.failed = self.failed.max(self.failed_names.len()).max(1);

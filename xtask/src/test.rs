@@ -3,6 +3,7 @@
 //! The tests in `tests/` drive the built programs, the real window and real servers. They find them by the variables set here.
 
 use crate::process::{beside, cargo, cargo_dev, cargo_target, note, run as execute, step};
+use crate::selection::Selection;
 use crate::suite::Engine;
 use crate::{counterparts, dist, plugins, prerequisites, suite, ui};
 use anyhow::{Result, ensure};
@@ -42,7 +43,7 @@ pub struct Args {
     /// Run the long forms too, and use the interface as it is shipped
     #[arg(long)]
     full: bool,
-    /// Run the window tests in this engine, and skip those that can't run there. With --full, the default is all three
+    /// Run the window tests in this engine, and skip those that can't run there
     #[arg(long)]
     engine: Option<Engine>,
     /// Test the `sendoff-desktop` and `sendoff` that are installed in this folder, such as /usr/bin
@@ -73,14 +74,9 @@ impl Args {
         self.covers(&["testkit"]) && !self.lib && self.test.as_deref().is_none_or(|test| test == program)
     }
 
-    /// Empty if each window test runs in its usual one.
-    fn engines(&self) -> &[Engine] {
-        match (&self.engine, &self.installed) {
-            (Some(engine), _) => std::slice::from_ref(engine),
-            (None, _) if self.full => &[Engine::Window, Engine::Chromium, Engine::ChromiumMac],
-            (None, Some(_)) => &[Engine::Window],
-            (None, None) => &[],
-        }
+    /// `None` if each window test runs in its usual one.
+    fn engine(&self) -> Option<Engine> {
+        self.engine.or((self.installed.is_some() && !self.full).then_some(Engine::Window))
     }
 
     /// The arguments that make cargo choose the test programs.
@@ -157,9 +153,17 @@ pub fn run(args: &Args) -> Result<()> {
         variables.push((PROPTEST_SEED, "1".into()));
     }
     if args.filter.is_none() && args.args.is_empty() {
-        programs = suite::split_longest(programs)?;
+        let selection = Selection::read()?;
+        programs = suite::select(programs, &selection, args.full)?;
+        if args.full && args.engine().is_none() {
+            let again = suite::in_other_engines(&programs, &selection);
+            programs.extend(again);
+        }
     }
-    suite::run(suite::in_engines(programs, args.engines()), needs_system, |program| {
+    if let Some(engine) = args.engine() {
+        suite::in_engine(&mut programs, engine);
+    }
+    suite::run(programs, needs_system, |program| {
         program.args(&args.filter).args(&args.args).envs(variables.iter().map(|(name, value)| (name, value)));
     })
 }

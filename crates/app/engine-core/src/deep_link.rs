@@ -179,7 +179,7 @@ mod tests {
     }
 
     proptest::proptest! {
-        #![proptest_config(proptest::test_runner::Config { cases: 10_000, ..Default::default() })]
+        #![proptest_config(proptest::test_runner::Config { cases: suite::size(2_000, 10_000), ..Default::default() })]
 
         /// Whatever is read is one of the forms, written with nothing else in it.
         #[test]

@@ -20,7 +20,7 @@ async fn nothing_must_not_be_and_a_seed_tells_the_same_story_twice() -> Result<(
     let place = temporary_folder()?;
     let empty = place.path().join("empty");
     store::Store::open(&empty, jiff::Timestamp::UNIX_EPOCH).await?.close().await;
-    for seed in 1..=suite::size(8, 25) {
+    for seed in 1..=suite::size(4, 25) {
         let mut traces = Vec::new();
         for time in 0..2 {
             let home = place.path().join(format!("{seed}-{time}"));

@@ -381,7 +381,7 @@ impl Remote for Noted<'_> {
 #[tokio::test]
 async fn much_that_waits_goes_in_several_pushes_before_a_pull_whichever_answer_is_lost() {
     const WAITING: u128 = 600;
-    for lost in [None, Some(0), Some(1), Some(2), Some(3)] {
+    for lost in suite::size(vec![Some(1)], vec![None, Some(0), Some(1), Some(2), Some(3)]) {
         let ledger = bakery_of_two().await;
         let ada = Laptop::new(ADA, 10).await;
         ada.exchange(&ledger).await;

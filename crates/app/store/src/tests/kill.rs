@@ -180,7 +180,10 @@ async fn dying_upgrade() {
 
 #[tokio::test]
 async fn a_kill_at_any_statement_of_an_upgrade_is_repaired_by_the_next_start() {
-    for (number, step) in migrations::local::STEPS.iter().enumerate() {
+    let steps = migrations::local::STEPS.iter().enumerate();
+    // the default suite takes the first step and the newest six: released steps never change
+    let oldest = suite::size(steps.len() - 6, 0);
+    for (number, step) in steps.filter(|(number, _)| *number == 0 || *number >= oldest) {
         for statements in 0..=step.up.len() {
             // an upgrade of an older profile; step 0 is the making of a new one
             let laptop = Laptop::new();
