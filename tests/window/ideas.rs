@@ -53,6 +53,7 @@ fn ada_collects_ideas_and_writes_one_without_touching_the_mouse() {
     window.see("“Rye week” moved to “Next”");
     window.press(&[key::SHIFT, key::RIGHT]);
     stand(&window, &[&["The old oven", "https://rye.example/facts"], &[], &["Rye week"]]);
+    window.see("“Rye week” moved to “In progress”");
     window.press(&["z"]);
     stand(&window, &[&["The old oven", "https://rye.example/facts"], &["Rye week"], &[]]);
 

@@ -275,7 +275,7 @@ fn change_the_same_words(ada: &Person<'_>, ben: &Person<'_>, server: &mut TeamSe
     until("the note is gone", PATIENCE, || ada.window.look_for("//*[@id='merge-review']").is_none().then_some(()));
     ada.waits_until_settled();
     ben.syncs_until("Ben sees it too", || ben.window.look_for("//*[@id='merge-review']").is_none().then_some(()));
-    assert_eq!(ada.text(), ben.text());
+    ben.reads(&ada.text());
 }
 
 /// What she began alone goes to the bakery, and comes back.
@@ -300,5 +300,5 @@ fn brings_what_is_hers(ada: &Person<'_>, judge: &Judge) {
     window.find("//dialog[@open]//button[contains(., 'Undo')]").click();
     window.see("Transfer undone.");
     assert_eq!(titles(), [json!("Cake on Saturday.")]);
-    assert_eq!(ada.text(), "Cake on Saturday.");
+    until("the editor has it", PATIENCE, || (ada.text() == "Cake on Saturday.").then_some(()));
 }

@@ -19,9 +19,13 @@ pub(super) const PATIENCE: Duration = Duration::from_secs(30);
 
 /// A dialog is closed within this.
 const CLOSING: Duration = Duration::from_secs(1);
-/// A script's function that calls its argument once the last render's effects, such as moving the focus, have run. After a slow
-/// render Yew leaves them to a timer, and timers run in order. Server pages have no effects, and may have no timers.
-const AFTER_EFFECTS: &str = "(window.__TAURI_INTERNALS__ ? setTimeout : (now) => now())";
+/// A script's function that calls its argument once everything is rendered and the effects, such as moving the focus, have run.
+///
+/// After 16 ms of work Yew leaves the rest to a timer, and timers run in order: if ours comes sooner than that, nothing is left.
+/// A hidden page's timers are slow anyway. Server pages have no effects, and may have no timers.
+const AFTER_EFFECTS: &str = "((done) => { let hops = document.hidden ? 1 : 10; \
+    const hop = (begun = Date.now()) => setTimeout(() => --hops && Date.now() - begun >= 16 ? hop() : done()); \
+    window.__TAURI_INTERNALS__ ? hop() : done() })";
 
 /// The window of one running program. Both end when this is dropped.
 #[derive(Debug)]
@@ -37,6 +41,8 @@ pub struct Window {
 pub struct Element<'a> {
     window: &'a Window,
     id: String,
+    /// What it was found by.
+    xpath: Option<String>,
 }
 
 /// A key as WebDriver names it. Tests name the keys of a PC, which [`Window::press`] translates for a Mac.
@@ -203,14 +209,17 @@ impl Window {
         while begun.elapsed() < patience {
             last = self.text();
             if last.contains(words) {
-                // a page that has gone meanwhile has no effects left
-                self.post("/execute/async", &json!({ "script": format!("{AFTER_EFFECTS}(arguments[0])"), "args": [] }))
-                    .ok();
-                return;
+                return self.wait_for_effects();
             }
             backoff.pause();
         }
         panic!("the window does not show {words:?}{}:\n{last}", self.fault());
+    }
+
+    /// Waits until the page has rendered all that it knows of.
+    pub(super) fn wait_for_effects(&self) {
+        // a page that has gone meanwhile has no effects left
+        self.post("/execute/async", &json!({ "script": format!("{AFTER_EFFECTS}(arguments[0])"), "args": [] })).ok();
     }
 
     /// Waits for what an XPath names and takes the first of it that can be seen.
@@ -238,7 +247,8 @@ impl Window {
             all.length ? {AFTER_EFFECTS}(() => done(all.find(isShown) ?? null)) : done(null)"
         );
         let found = self.post("/execute/async", &json!({ "script": code, "args": [xpath] })).ok()?;
-        Some(Element { window: self, id: found.as_object()?.values().next()?.as_str()?.to_owned() })
+        let id = found.as_object()?.values().next()?.as_str()?.to_owned();
+        Some(Element { window: self, id, xpath: Some(xpath.to_owned()) })
     }
 
     /// The button of that name.
@@ -263,6 +273,10 @@ impl Window {
     /// The driver does not.
     pub fn press(&self, keys: &[&str]) {
         let open = || self.script("return document.querySelectorAll('dialog[open]').length", &[]).as_u64().unwrap_or(0);
+        if keys.iter().any(|key| [key::ENTER, key::ESCAPE].contains(key)) {
+            // a person sees what they confirm or leave
+            self.wait_for_effects();
+        }
         let before = if keys == [key::ESCAPE] { open() } else { 0 };
         self.type_at_once(keys, "");
         let begun = std::time::Instant::now();
@@ -282,7 +296,7 @@ impl Window {
             Some(found.as_object()?.values().next()?.as_str()?.to_owned())
         });
         let paths: Vec<_> = files.iter().map(|file| file.display().to_string()).collect();
-        Element { window: self, id }.write(&paths.join("\n"));
+        Element { window: self, id, xpath: None }.write(&paths.join("\n"));
     }
 
     /// Types into whatever has the focus.
@@ -401,14 +415,18 @@ impl Element<'_> {
         serde_json::from_value(self.window.script(code, &[self.reference()])).expect("a point")
     }
 
-    /// Clicks it, as soon as it can be clicked.
+    /// Clicks it, as soon as it can be clicked. If a render has replaced it, clicks what is in its place.
     ///
     /// # Panics
     /// It cannot.
     #[track_caller]
     pub fn click(&self) {
         let (begun, mut backoff) = (std::time::Instant::now(), Backoff::default());
-        while let Err(error) = self.click_once() {
+        let mut successor = None;
+        while let Err(error) = successor.as_ref().unwrap_or(self).click_once() {
+            if error.contains("stale element") {
+                successor = self.xpath.as_deref().and_then(|xpath| self.window.look_for(xpath));
+            }
             assert!(begun.elapsed() < PATIENCE, "it can't be clicked: {error}\n{}", self.window.text());
             backoff.pause();
         }

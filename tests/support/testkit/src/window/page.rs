@@ -38,8 +38,9 @@ impl Window {
             }
             backoff.pause();
         }
-        // after a long drawing Yew lets a timer run out before the effects, which put the focus into the screen
-        self.script_until_done("setTimeout(() => setTimeout(arguments[0]))", &[]);
+        // the first lets the page hear of the new address; the effects put the focus into the screen
+        self.script_until_done("setTimeout(arguments[0])", &[]);
+        self.wait_for_effects();
     }
 
     /// Runs the command that these words find in the palette.
