@@ -1,6 +1,7 @@
 late = Verspätet
 late-note = verspätete Beiträge werden je Konto im Abstand von fünf Minuten gesendet
 late-why = Dieser Beitrag ist verspätet und noch nicht gesendet. Verspätete Beiträge werden je Konto im Abstand von fünf Minuten gesendet.
+retrying-until = Sendoff versucht es weiter bis { $time }.
 send-now = Jetzt senden
 sending-now = Wird jetzt gesendet
 server-says = Begründung: { $words }

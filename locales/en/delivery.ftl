@@ -1,6 +1,8 @@
 late = Running late
 late-note = late posts go out five minutes apart on each account
 late-why = This post is late and hasn't gone out yet. Late posts go out five minutes apart on each account.
+# $time (String)
+retrying-until = Sendoff keeps trying until { $time }.
 send-now = Send now
 sending-now = Sending now
 # $words (String)

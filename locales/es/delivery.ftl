@@ -1,6 +1,7 @@
 late = Con retraso
 late-note = las atrasadas salen cada cinco minutos en cada cuenta
 late-why = Esta publicación lleva retraso y aún no ha salido. Las atrasadas salen cada cinco minutos en cada cuenta.
+retrying-until = Sendoff seguirá intentándolo hasta: { $time }.
 send-now = Enviar ahora
 sending-now = Enviando
 server-says = Motivo: { $words }

@@ -1,6 +1,7 @@
 late = En retard
 late-note = sur chaque compte, les posts en retard partent à cinq minutes d’intervalle
 late-why = Ce post n’est pas encore parti. Sur chaque compte, les posts en retard partent à cinq minutes d’intervalle.
+retrying-until = Sendoff réessaie jusqu’à { $time }.
 send-now = Envoyer maintenant
 sending-now = Envoi en cours
 server-says = Motif : { $words }

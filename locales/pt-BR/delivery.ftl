@@ -1,6 +1,7 @@
 late = Em atraso
 late-note = posts atrasados saem a cada cinco minutos em cada conta
 late-why = Este post está atrasado e ainda não saiu. Posts atrasados saem a cada cinco minutos em cada conta.
+retrying-until = O Sendoff continua tentando até { $time }.
 send-now = Enviar agora
 sending-now = Enviando agora
 server-says = Motivo: { $words }

@@ -50,6 +50,9 @@ pub struct PostRowProps {
     /// Shows the start of its text after the title.
     #[prop_or_default]
     pub excerpt: bool,
+    /// A further line, such as why it is late.
+    #[prop_or_default]
+    pub detail: Option<AttrValue>,
     #[prop_or_default]
     pub onfocusin: Callback<FocusEvent>,
     /// Behind the state: an action.
@@ -138,6 +141,7 @@ pub fn PostRow(props: &PostRowProps) -> Html {
                             <time title={exact(line.updated_at)}>{ format!("{}{}", separator(), t.frame.edited(&clock.relative(line.updated_at))) }</time>
                         }
                     </span>
+                    if let Some(detail) = &props.detail { <span class="post-meta sm">{ detail }</span> }
                 </span>
                 if let Some(src) = image { <img class="post-thumb" {src} alt="" draggable="false" /> }
                 if !line.waits_for.is_empty() {

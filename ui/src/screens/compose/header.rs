@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use contract::accounts::ListAccounts;
 use contract::posts::{CreatePost, DeletePost};
 use contract::queues::ListQueues;
 use contract::series::SeriesView;
@@ -430,7 +431,7 @@ pub fn Header(props: &Props) -> Html {
             }
             if *new_queue { <NewQueueDialog onclose={new_queue.setter().to_callback().reform(|()| false)} /> }
             <Rename open={*naming} name={props.name.clone()} sheet={props.sheet.clone()} onclose={let naming = naming.clone(); Callback::from(move |()| naming.set(false))} />
-            <ConfirmNow open={*confirming} asks={props.asks} accounts={props.belongs.accounts.len()}
+            <ConfirmNow open={*confirming} asks={props.asks} accounts={props.belongs.accounts.clone()}
                 onclose={let confirming = confirming.clone(); Callback::from(move |()| confirming.set(false))}
                 onconfirm={let confirming = confirming.clone(); Callback::from(move |()| { confirming.set(false); ask.emit(Act::PublishNow) })} />
             if let Some(post) = props.sheet.post() {
@@ -552,7 +553,7 @@ fn Rename(props: &RenameProps) -> Html {
 struct ConfirmProps {
     open: bool,
     asks: bool,
-    accounts: usize,
+    accounts: Rc<Vec<AccountId>>,
     onclose: Callback<()>,
     onconfirm: Callback<()>,
 }
@@ -562,6 +563,10 @@ struct ConfirmProps {
 fn ConfirmNow(props: &ConfirmProps) -> Html {
     let (texts, _, _) = use_frame();
     let t = &texts.compose;
+    let all = use_query(ListAccounts {}).data.unwrap_or_default();
+    let chosen = all.iter().map(|view| &view.account).filter(|account| props.accounts.contains(&account.id));
+    let names =
+        chosen.map(|account| html! { <li><b><bdi dir="ltr">{ super::accounts_row::name(account) }</bdi></b></li> });
     let footer = html! {
         <>
             <Button look={Look::Quiet} onclick={props.onclose.reform(|_: MouseEvent| ())}>{ texts.frame.cancel() }</Button>
@@ -570,7 +575,8 @@ fn ConfirmNow(props: &ConfirmProps) -> Html {
     };
     html! {
         <Dialog open={props.open} title={t.publish_now()} onclose={props.onclose.clone()} {footer}>
-            <p>{ if props.asks { t.publish_now_asks().to_owned() } else { t.publish_now_what(props.accounts) } }</p>
+            <p>{ if props.asks { t.publish_now_asks().to_owned() } else { t.publish_now_what(props.accounts.len()) } }</p>
+            <ul id="publish-to">{ for names }</ul>
         </Dialog>
     }
 }

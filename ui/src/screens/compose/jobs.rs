@@ -10,6 +10,7 @@ use domain::account::Account;
 use domain::id::JobId;
 use domain::job::{Decision, Job, JobState, Reason, RemoteNote};
 use domain::post::{Content, Draft, PostStatus};
+use ui_state::components::post_row::retries_until;
 use yew::prelude::*;
 
 use super::by_hand::ByHand;
@@ -192,7 +193,11 @@ fn Delivery(props: &DeliveryProps) -> Html {
             if let Some(sentence) = sentence { <p class="sm">{ sentence }</p> }
             if let Some(words) = words.filter(|words| !words.is_empty()) { <p class="sm">{ t.delivery.server_says(words) }</p> }
             if job.is_live() { <super::incomplete::Incomplete job={id} /> }
-            if late { <p class="sm">{ t.delivery.late_why() }</p> }
+            if let Some(end) = retries_until(job).filter(|_| props.waits.is_none()) {
+                <p class="sm">{ t.delivery.retrying_until(&clock.moment(end)) }</p>
+            } else if late {
+                <p class="sm">{ t.delivery.late_why() }</p>
+            }
             if let Some(at) = job.taken_down_at { <p class="sm">{ t.trash.taken_down_at(&clock.moment(at)) }</p> }
             <SimilarPosts job={job.clone()} />
             <div class="row wrap">

@@ -1,3 +1,4 @@
+use domain::job::{Job, JobState, Reason};
 use domain::network::Network;
 
 /// "Bluesky, Mastodon"; each once, with how many accounts when there are several.
@@ -20,6 +21,13 @@ pub fn excerpt(draft: &domain::post::Draft) -> String {
     let is_title = title.is_empty() || lines.clone().next().map(str::trim) == Some(title);
     let lines = lines.skip(usize::from(is_title));
     lines.flat_map(str::split_whitespace).take(WORDS_MAX).collect::<Vec<_>>().join(" ")
+}
+
+/// When retries end, if the delivery waits because an attempt didn't get through.
+pub fn retries_until(job: &Job) -> Option<jiff::Timestamp> {
+    let waits = matches!(job.state, JobState::Scheduled | JobState::Claimed | JobState::Prepared) && !job.begun();
+    let failed = matches!(job.reason, Some(Reason::NeverSent { .. } | Reason::RateLimited { .. }));
+    (waits && failed).then(|| job.latest_start())
 }
 
 #[cfg(test)]
