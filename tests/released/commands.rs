@@ -7,7 +7,7 @@ use serde_json::Value;
 use crate::release::{self, output};
 
 /// Reads a request as the engine does, without running it.
-fn parse(name: &str, request: Value) -> Result<(), String> {
+pub fn parse(name: &str, request: Value) -> Result<(), String> {
     macro_rules! parse {
         ($($module:ident :: $command:ident => $reply:ty, $name:literal, $access:ident $tags:tt;)+) => {
             match name {

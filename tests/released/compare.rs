@@ -54,9 +54,7 @@ fn by_plugin(mut reply: Value) -> Value {
 
 /// Repeats the requests that are recorded in the file `answers`, and lists what is lost from their replies.
 pub fn differences(release: &Release, profile: &str, answers: &str) -> Vec<String> {
-    differences_by(release, answers, |one| {
-        release.try_call(profile, one["passphrase"].as_str(), one["command"].as_str().unwrap(), &one["request"])
-    })
+    differences_by(release, answers, |one| release.ask(profile, one))
 }
 
 /// The same, where `ask` repeats one recorded request.

@@ -4,9 +4,11 @@
 #![cfg(unix)]
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
+mod card;
 mod commands;
 mod compare;
 mod encrypted;
+mod make;
 mod mcp;
 mod mutations;
 mod openapi;

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::release::{self, Release};
 
-fn tools(release: &Release) -> Vec<Value> {
+pub fn tools(release: &Release) -> Vec<Value> {
     let mut command = release.sendoff("empty", None);
     let mut server = command.arg("mcp").stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
     let client = json!({ "name": "test", "version": "1" });
@@ -26,8 +26,7 @@ fn tools(release: &Release) -> Vec<Value> {
 
 #[test]
 fn every_tool_keeps_its_arguments_and_requires_no_new_one() {
-    // the first release had no MCP server
-    for release in release::all().skip(1) {
+    for release in release::with("mcp.json") {
         let today = tools(&release);
         for tool in release.json("mcp.json").as_array().unwrap() {
             let (name, old) = (&tool["name"], &tool["inputSchema"]);

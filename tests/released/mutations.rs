@@ -8,10 +8,7 @@ use serde::de::value::{MapDeserializer, StrDeserializer};
 use serde_json::Value;
 use serde_json::value::RawValue;
 
-use crate::release::{RELEASES, fixtures};
-
-/// Has the lines of the kinds that no release has yet.
-const UNRELEASED: &str = "unreleased";
+use crate::release::{self, UNRELEASED, fixtures};
 
 #[derive(Deserialize)]
 struct Line {
@@ -22,7 +19,7 @@ struct Line {
 /// Every line with its file and number.
 fn lines() -> Vec<(String, Line)> {
     let mut lines = Vec::new();
-    for folder in RELEASES.iter().chain([&UNRELEASED]) {
+    for folder in release::names().iter().map(String::as_str).chain([UNRELEASED]) {
         let text = std::fs::read_to_string(fixtures(folder).join("mutations.jsonl")).unwrap();
         for (nth, line) in text.lines().enumerate() {
             let at = format!("tests/released/{folder}/mutations.jsonl:{}", nth + 1);

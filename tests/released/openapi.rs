@@ -81,7 +81,7 @@ fn every_route_still_takes_its_requests_and_gives_its_replies() {
         let _server = release.serve(port);
         let new = http::json(http::client().get(format!("http://127.0.0.1:{port}/openapi.json")));
         let mut old = release.json("openapi.json");
-        if release.name == "77d8672b" || release.name == "3f03c9ee" {
+        if release.name == release::VERSION_0_1 || release.name == release::VERSION_0_2 {
             // both releases take only `flow` here, but document another form of the same name
             let form = json!({ "required": ["flow"], "properties": { "flow": { "type": "string" } } });
             let content = &mut old["paths"]["/authorize/provider"]["post"]["requestBody"]["content"];

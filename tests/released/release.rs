@@ -14,8 +14,12 @@ use testkit::teams::copy_folder;
 use testkit::wait::Backoff;
 use testkit::{programs, until};
 
-/// The folders of all releases, oldest first.
-pub const RELEASES: &[&str] = &["77d8672b", "3f03c9ee", "49769072"];
+/// Until 0.4.0, a release's folder was named after its commit.
+pub const VERSION_0_1: &str = "77d8672b";
+pub const VERSION_0_2: &str = "3f03c9ee";
+pub const VERSION_0_3: &str = "49769072";
+/// Has the lines of the kinds of mutation that no release has yet.
+pub const UNRELEASED: &str = "unreleased";
 pub const PATIENCE: Duration = Duration::from_secs(60);
 /// How long another run on this machine may keep the fixtures' port.
 pub const PORT_PATIENCE: Duration = Duration::from_secs(180);
@@ -24,17 +28,35 @@ pub fn fixtures(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../released").join(name)
 }
 
+/// The folders of all releases.
+pub fn names() -> Vec<String> {
+    let entries = fs::read_dir(fixtures("")).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
+    let mut names: Vec<String> = entries.filter(|name| fixtures(name).join("facts.json").exists()).collect();
+    names.sort();
+    assert!(names.len() >= 3, "{names:?}");
+    names
+}
+
+fn copies(keep: impl Fn(&Path) -> bool) -> impl Iterator<Item = Release> {
+    names().into_iter().filter(move |name| keep(&fixtures(name))).map(|name| Release::copy(&name))
+}
+
 pub fn all() -> impl Iterator<Item = Release> {
-    RELEASES.iter().map(|name| Release::copy(name))
+    copies(|_| true)
+}
+
+/// The releases whose fixtures include this file.
+pub fn with(file: &'static str) -> impl Iterator<Item = Release> {
+    copies(move |folder| folder.join(file).exists())
 }
 
 /// The releases whose fixtures are stored in plain text.
 pub fn unencrypted() -> impl Iterator<Item = Release> {
-    all().take(2)
+    copies(|folder| !folder.join("profile/encryption.json").exists())
 }
 
 pub fn encrypted() -> impl Iterator<Item = Release> {
-    RELEASES[2..].iter().map(|name| Release::copy(name))
+    with("profile/encryption.json")
 }
 
 /// Whether a token or link that ends at this Unix time still works.
@@ -43,18 +65,25 @@ pub fn lasts(end: &Value) -> bool {
 }
 
 pub struct Release {
-    pub name: &'static str,
+    pub name: String,
     pub facts: Value,
     folder: TempDir,
 }
 
 impl Release {
-    fn copy(name: &'static str) -> Self {
-        let folder = TempDir::new().unwrap();
-        copy_folder(&fixtures(name), folder.path());
+    pub fn empty(name: &str) -> Self {
+        Self { name: name.to_owned(), facts: Value::Null, folder: TempDir::new().unwrap() }
+    }
+
+    pub fn copy(name: &str) -> Self {
+        Self::copy_of(name, &fixtures(name))
+    }
+
+    pub fn copy_of(name: &str, folder: &Path) -> Self {
+        let mut release = Self::empty(name);
+        copy_folder(folder, release.folder.path());
         // git keeps no modes, and the server refuses a key that others can read
-        make_private(folder.path());
-        let mut release = Self { name, facts: Value::Null, folder };
+        make_private(release.folder.path());
         release.facts = release.json("facts.json");
         release
     }
@@ -110,6 +139,11 @@ impl Release {
     pub fn call(&self, profile: &str, passphrase: Option<&str>, name: &str, request: &Value) -> Value {
         self.try_call(profile, passphrase, name, request)
             .unwrap_or_else(|error| panic!("{}: {name}: {error}", self.name))
+    }
+
+    /// Sends the request of a recorded answer.
+    pub fn ask(&self, profile: &str, one: &Value) -> Result<Value, String> {
+        self.try_call(profile, one["passphrase"].as_str(), one["command"].as_str().unwrap(), &one["request"])
     }
 
     /// Runs `create_vault` or `protect_vault` so that later calls don't each pay for Argon2.

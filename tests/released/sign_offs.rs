@@ -15,7 +15,7 @@ use testkit::{HandClock, until_is};
 use crate::release::{self, PATIENCE, Release};
 
 fn version_0_2() -> Release {
-    release::all().find(|release| release.name == "3f03c9ee").unwrap()
+    Release::copy(release::VERSION_0_2)
 }
 
 #[test]

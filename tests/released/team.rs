@@ -12,15 +12,15 @@ use crate::compare::differences;
 use crate::release::{self, PATIENCE, Release, lasts, output};
 
 /// One of the people in `facts.json`, at a profile.
-struct Person<'a> {
-    release: &'a Release,
-    role: &'a str,
-    profile: &'a str,
-    server: String,
+pub struct Person<'a> {
+    pub release: &'a Release,
+    pub role: &'a str,
+    pub profile: &'a str,
+    pub server: String,
 }
 
 impl Person<'_> {
-    fn fact(&self, name: &str) -> &str {
+    pub fn fact(&self, name: &str) -> &str {
         self.release.fact(&format!("/{}/{name}", self.role))
     }
 
@@ -36,7 +36,7 @@ impl Person<'_> {
         Process::start(command)
     }
 
-    fn sign_in(&self) {
+    pub fn sign_in(&self) {
         let mut call = self.start(&["call", "start_team_sign_in", &json!({ "server": self.server }).to_string()]);
         let first = until("the sign-in begins", PATIENCE, || call.said().lines().next().map(str::to_owned));
         let begun: Value = serde_json::from_str(&first).unwrap_or_default();
@@ -56,7 +56,7 @@ impl Person<'_> {
     }
 }
 
-fn member_sends_the_unsent_change(release: &Release, port: u16) {
+pub fn member_sends_the_unsent_change(release: &Release, port: u16) {
     let member = Person { release, role: "member", profile: "member", server: format!("http://127.0.0.1:{port}") };
     let team = || member.call("get_team", &json!({}));
     let waiting = team()["waiting"].take();
@@ -79,14 +79,18 @@ fn member_sends_the_unsent_change(release: &Release, port: u16) {
 }
 
 /// A new computer knows only what the server has.
-fn owner_finds_everything_on_a_new_computer(release: &Release, port: u16) {
+pub fn owner_on_a_new_computer(release: &Release, port: u16) -> Person<'_> {
     let owner = Person { release, role: "owner", profile: "new", server: format!("http://127.0.0.1:{port}") };
     let passphrase = owner.fact("passphrase");
     release.set_cheap_passphrase("new", "create_vault", passphrase);
     owner.call("change_settings", &json!({ "settings": { "private_servers": [format!("127.0.0.1/32:{port}")] } }));
     owner.sign_in();
     release.call("new", Some(passphrase), "open_team", &json!({ "organisation": release.fact("/organisation") }));
-    let _syncing = owner.sync();
+    owner
+}
+
+fn owner_finds_everything_on_a_new_computer(release: &Release, port: u16) {
+    let _syncing = owner_on_a_new_computer(release, port).sync();
     let nothing: Vec<String> = Vec::new();
     until_is("what differs", &nothing, PATIENCE, || differences(release, "new", "team-answers.json"));
     let request = json!({ "media": release.fact("/image"), "size": "full" });
@@ -113,7 +117,7 @@ fn the_audit_log_verifies_against_its_recorded_head() {
         let mut verify = release.program("sendoff-server");
         verify.arg("--data").arg(release.path("server")).args(["audit", "verify"]);
         // the rules of 0.1.0 aren't kept
-        verify.args((release.name != "77d8672b").then_some("--judge")).arg("--heads");
+        verify.args((release.name != release::VERSION_0_1).then_some("--judge")).arg("--heads");
         let heads =
             |lines: String| -> Vec<Value> { lines.lines().map(|line| serde_json::from_str(line).unwrap()).collect() };
         // it fails unless the recorded heads are in the logs; assigning records to their personas adds entries after them

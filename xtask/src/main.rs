@@ -70,6 +70,12 @@ enum Command {
     Supervise(supervise::Args),
     /// Install what the suite needs and build the programs it drives, without running it
     Prepare,
+    /// Record what this version stores and answers in tests/released, for a release
+    Fixtures {
+        /// Use the `sendoff` that is installed in this folder, such as /usr/bin
+        #[arg(long, value_name = "FOLDER")]
+        installed: Option<std::path::PathBuf>,
+    },
     /// Download the third-party conformance data that some tests read
     Data,
     /// Take pictures of every screen from the real window into target/shots
@@ -188,6 +194,7 @@ fn main() -> ExitCode {
         #[cfg(target_os = "linux")]
         Command::Supervise(args) => supervise::run(&args),
         Command::Prepare => test::run(&test::Args::build_only()),
+        Command::Fixtures { installed } => test::run(&test::Args::fixtures(installed)),
         Command::Data => counterparts::install_data(),
         Command::Shots { team, language, manual, engine } => shots::run(team, language.as_deref(), manual, engine),
         Command::Texts(args) => texts::run(&args),

@@ -65,6 +65,13 @@ impl Args {
         Self { no_run: true, ..Self::default() }
     }
 
+    /// The test that writes this version's folder in `tests/released`.
+    pub fn fixtures(installed: Option<PathBuf>) -> Self {
+        let (package, test) = (Some("testkit".into()), Some("released".into()));
+        let (filter, args) = (Some("this_versions_fixtures".into()), vec!["--ignored".into()]);
+        Self { package, test, installed, filter, args, ..Self::default() }
+    }
+
     fn covers(&self, packages: &[&str]) -> bool {
         self.package.as_deref().is_none_or(|package| packages.contains(&package))
     }
@@ -96,11 +103,9 @@ impl Args {
 
 pub fn run(args: &Args) -> Result<()> {
     if let Some(folder) = &args.installed {
-        ensure!(
-            folder.join(dist::executable(dist::DESKTOP)).is_file(),
-            "Sendoff is not installed in {}",
-            folder.display()
-        );
+        // `cargo install` brings only the command line
+        let needed = dist::executable(if args.runs("window") { dist::DESKTOP } else { dist::CLI });
+        ensure!(folder.join(&needed).is_file(), "{needed} is not installed in {}", folder.display());
     }
     let needs_system = args.covers(NEED_SYSTEM);
     if needs_system {
