@@ -64,6 +64,7 @@ mod office_proxy;
 mod onboarding;
 mod options;
 mod organisation_apps;
+mod outage;
 mod picked;
 mod planner;
 mod plans;
