@@ -2,7 +2,10 @@
 //! otherwise go to `init`, where they keep running and their CPU time isn't counted.
 
 use anyhow::{Result, ensure};
-use rustix::process::{Pid, Signal, WaitOptions, getpid, kill_process, nice, set_child_subreaper, wait};
+use rustix::process::{
+    Pid, Resource, Rlimit, Signal, WaitOptions, getpid, getrlimit, kill_process, nice, set_child_subreaper, setrlimit,
+    wait,
+};
 use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -13,6 +16,8 @@ use std::{fs, io, thread};
 const GRACE: Duration = Duration::from_secs(5);
 /// About two fifths of the normal share: the tests that yield have time limits too.
 const NICENESS: i32 = 4;
+/// Scripted servers listen until their test program ends, and many systems allow only 1,024.
+const OPEN_FILES: u64 = 8_192;
 
 #[derive(Debug, clap::Args)]
 pub struct Args {
@@ -31,6 +36,10 @@ pub fn run(args: &Args) -> Result<()> {
     set_child_subreaper(Some(getpid()))?;
     if args.yields {
         nice(NICENESS)?;
+    }
+    let Rlimit { current, maximum } = getrlimit(Resource::Nofile);
+    if current.is_some_and(|current| current < OPEN_FILES) {
+        setrlimit(Resource::Nofile, Rlimit { current: Some(OPEN_FILES.min(maximum.unwrap_or(OPEN_FILES))), maximum })?;
     }
     let program = Pid::from_child(&Command::new(&args.program).args(&args.args).stdin(Stdio::null()).spawn()?);
     thread::spawn(move || io::copy(&mut io::stdin(), &mut io::sink()).map(|_| kill_process(program, Signal::KILL)));

@@ -116,8 +116,8 @@ pub fn run(args: &Args) -> Result<()> {
     if args.covers(NEED_SERVERS) && !with_servers {
         note("the test servers aren't set up for Windows, so the tests that need one are skipped");
     }
-    let install = || if with_servers { counterparts::install() } else { Ok(()) };
-    let ((), mut programs) = beside(install, || build(args))?;
+    let install = || if with_servers { install_servers(args.full) } else { Ok(Vec::new()) };
+    let (servers, mut programs) = beside(install, || build(args))?;
     if args.lib {
         programs.retain(suite::Program::is_unit_tests);
     }
@@ -140,19 +140,11 @@ pub fn run(args: &Args) -> Result<()> {
         ("SENDOFF_TEST_SERVER", folder.join(dist::executable("sendoff-server"))),
         ("SENDOFF_TEST_CHEAP_VAULT", "1".into()),
     ];
+    variables.extend(servers);
     variables.extend(args.installed.is_none().then(|| ("SENDOFF_INTERFACE", ui::dist())));
     variables.extend(catalogue.map(|folder| ("SENDOFF_PLUGINS", folder)));
     if args.full {
         variables.push(("SENDOFF_FULL_SUITE", "1".into()));
-        if with_servers {
-            counterparts::install_dbusmock()?;
-            counterparts::install_wordpress()?;
-            counterparts::install_ghost()?;
-            counterparts::install_synapse()?;
-            variables.push(("SENDOFF_APP_VIEW", counterparts::install_app_view()?));
-            variables.push(("SENDOFF_WHISPER", counterparts::whisper::install()?));
-            variables.push(("SENDOFF_TEXT_MODELS", counterparts::text_models::install()?));
-        }
     } else if std::env::var_os(PROPTEST_SEED).is_none() {
         // the default suite gives the same result every time; the full one tries new cases
         variables.push((PROPTEST_SEED, "1".into()));
@@ -171,6 +163,23 @@ pub fn run(args: &Args) -> Result<()> {
     suite::run(programs, needs_system, |program| {
         program.args(&args.filter).args(&args.args).envs(variables.iter().map(|(name, value)| (name, value)));
     })
+}
+
+/// Returns the variables by which the tests find some of them.
+fn install_servers(full: bool) -> Result<Vec<(&'static str, PathBuf)>> {
+    counterparts::install()?;
+    if !full {
+        return Ok(Vec::new());
+    }
+    counterparts::install_dbusmock()?;
+    counterparts::install_wordpress()?;
+    counterparts::install_ghost()?;
+    counterparts::install_synapse()?;
+    Ok(vec![
+        ("SENDOFF_APP_VIEW", counterparts::install_app_view()?),
+        ("SENDOFF_WHISPER", counterparts::whisper::install()?),
+        ("SENDOFF_TEXT_MODELS", counterparts::text_models::install()?),
+    ])
 }
 
 fn build(args: &Args) -> Result<Vec<suite::Program>> {
