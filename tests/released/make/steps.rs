@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
-use testkit::{BlueskyPerson, Pds, film, picture};
+use testkit::{BlueskyPerson, Pds, picture};
 
-use crate::release::{Release, output};
+use crate::release::{Release, fixtures, output};
 use crate::team::Person;
 
 const DAY_S: i64 = 24 * 60 * 60;
@@ -66,7 +66,7 @@ fn given(release: &Release, pds: &Pds) -> Value {
         "bluesky": { "url": pds.url, "plc": pds.plc, "handle": person.handle, "password": person.app_password("sendoff") },
         "backup_folder": release.path("backup"),
         "images": images,
-        "video": { "bytes": film::BREAD.len(), "data": STANDARD.encode(film::BREAD) },
+        "video": fixtures("../support/testkit/films/bread.mp4"),
         "in_13_days": now + 13 * DAY_S,
         "in_364_days": now + 364 * DAY_S,
     })
@@ -95,7 +95,10 @@ fn call(release: &Release, profile: &str, passphrase: &str, command: &str, reque
     sendoff.envs(std::env::var_os("SENDOFF_PLUGINS").map(|folder| ("SENDOFF_PLUGINS", folder)));
     // the vault is cheap to open until `protect_vault` gives it the real cost
     sendoff.envs((command == "create_vault").then_some(("SENDOFF_TEST_CHEAP_VAULT", "1")));
-    let reply = output(sendoff.args(["call", command, &request.to_string()]));
+    let reply = output(match command {
+        "add_file" => sendoff.args(["media", "add", request.as_str().unwrap()]),
+        _ => sendoff.args(["call", command, &request.to_string()]),
+    });
     serde_json::from_str(&reply.unwrap_or_else(|error| panic!("{command} {:.500}: {error}", request.to_string())))
         .unwrap()
 }
