@@ -49,6 +49,20 @@ impl Kept {
     fn is_of(&self, head: &Head) -> bool {
         (self.epoch, self.seq, self.chain) == (head.epoch, head.seq, head.chain)
     }
+
+    /// If somebody else has written since: these records as they were. They only serve to guess what the rules will ask for.
+    pub(crate) fn outdated(&self, head: &Head, keys: impl Iterator<Item = Key>) -> Option<WorkingSet> {
+        if self.is_of(head) {
+            return None;
+        }
+        let mut set = WorkingSet::default();
+        for key in keys {
+            if let Some(Some(record)) = self.set.get(key) {
+                set.load(key, Some(record.clone()));
+            }
+        }
+        Some(set)
+    }
 }
 
 /// The state of a transaction: what was loaded, and what is to be written.
@@ -127,14 +141,6 @@ impl Batch {
         self.take_in(&missing, rows)
     }
 
-    /// What the rules ask for next of a mutation; nothing if they can decide.
-    pub(crate) fn needs(&self, rules: Rules, context: &Context, mutation: &Mutation) -> BTreeSet<Key> {
-        match catch(rules, context, &self.set, mutation) {
-            Some(Step::Need(keys)) => keys,
-            _ => BTreeSet::new(),
-        }
-    }
-
     /// Loads what all of these ask for, in as many questions as the longest of them needs alone. What they would decide is not
     /// looked at: those before them may change it.
     pub(crate) async fn read_ahead(
@@ -147,7 +153,7 @@ impl Batch {
         for _ in 0..ROUNDS_MAX {
             let mut keys = BTreeSet::<Key>::new();
             asking.retain(|(context, mutation)| {
-                let needed = self.needs(rules, context, mutation);
+                let needed = needs(rules, context, &self.set, mutation);
                 keys.extend(&needed);
                 !needed.is_empty()
             });
@@ -450,6 +456,14 @@ impl Batch {
             false => Kept { epoch: head.epoch, seq: head.seq, chain: head.chain, set, lies, sums, bytes: held },
         };
         (head, write, kept)
+    }
+}
+
+/// What the rules ask for next of a mutation; nothing if they can decide.
+pub(crate) fn needs(rules: Rules, context: &Context, set: &WorkingSet, mutation: &Mutation) -> BTreeSet<Key> {
+    match catch(rules, context, set, mutation) {
+        Some(Step::Need(keys)) => keys,
+        _ => BTreeSet::new(),
     }
 }
 

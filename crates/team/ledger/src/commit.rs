@@ -12,7 +12,7 @@ use wire::Fault;
 use wire::hash::{Digest, Digest16};
 use wire::push::{Answer, Base, Envelope};
 
-use crate::batch::{Batch, Kept};
+use crate::batch::{Batch, Kept, needs};
 use crate::store::{ClientRow, Found, Head, OrgTx, Receipt, Stored};
 
 /// What judges: [`domain::apply`], or what a test puts in its place.
@@ -123,6 +123,8 @@ pub(crate) async fn run(
     turns: &[Turn<'_>],
     kept: Kept,
 ) -> Stored<Batched> {
+    let members = || turns.iter().map(|turn| Key::Member(turn.actor));
+    let outdated = kept.outdated(tx.head(), members().chain([Key::Organisation(organisation)]));
     let mut batch = Batch::new(tx.head().clone(), kept);
     let now = batch.head.now;
     let context = |turn: &Turn<'_>| match turn.origin {
@@ -136,8 +138,12 @@ pub(crate) async fn run(
     let due = || turns.iter().flat_map(|turn| turn.rest.iter().take(turn.take).map(move |sealed| (turn, sealed)));
     let clients: Vec<Uuid> = turns.iter().map(|turn| turn.client).collect();
     let mids: Vec<Uuid> = due().map(|(_, sealed)| sealed.mid).collect();
-    let needed = due().flat_map(|(turn, sealed)| batch.needs(rules, &context(turn), &sealed.mutation));
-    let keys = batch.missing(needed.chain(turns.iter().map(|turn| Key::Member(turn.actor))));
+    let guess = outdated.as_ref().unwrap_or(&batch.set);
+    let needed = due().flat_map(|(turn, sealed)| needs(rules, &context(turn), guess, &sealed.mutation));
+    let keys =
+        batch.missing(needed.chain(members()).chain(outdated.iter().flat_map(WorkingSet::iter).map(Record::key)));
+    let bases = turns.iter().filter_map(|turn| Some(turn.claims?.base?.seq));
+    tx.prefetch(batch.sums.is_none(), bases.filter(|seq| (1..batch.head.seq).contains(seq)).collect());
     let Found { clients, mut applied, rows } = tx.look_up(&clients, &mids, &keys).await?;
     #[cfg(feature = "planted")]
     if domain::planted::is(domain::planted::Planted::IdNotKnownAgain) {

@@ -17,9 +17,18 @@ use crate::error::StoreError;
 use crate::ledger::Shared;
 use crate::store::{OrgTx, Stored};
 
-/// So many batches are judged under the lock after one was overtaken: where two servers write to an organisation, each would else be
-/// judged twice.
-const LOCKED: u32 = 16;
+/// How many batches take the lock after one was overtaken in its turn, as happens beside a server of 0.3.0.
+const LOCKED: u32 = 4;
+
+/// How a batch begins. Each time one is overtaken, it is evaluated again in the next mode.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Mode {
+    Optimistic,
+    /// Another server writes to the organisation too.
+    InTurn,
+    /// For this many batches. It guarantees progress.
+    Locked(u32),
+}
 
 /// How much is taken at once, and how much may wait.
 #[derive(Debug, Clone, Copy)]
@@ -242,7 +251,7 @@ impl Queue {
 /// Serves one organisation until nobody has come for a while.
 pub(crate) async fn serve(shared: Shared, organisation: OrganisationId, mut mailbox: mpsc::Receiver<Submission>) {
     let limits = shared.limits();
-    let (mut queue, mut kept, mut locked) = (Queue::default(), Kept::default(), 0_u32);
+    let (mut queue, mut kept, mut mode) = (Queue::default(), Kept::default(), Mode::Optimistic);
     loop {
         if queue.is_empty() {
             match tokio::time::timeout(limits.idle, mailbox.recv()).await {
@@ -254,7 +263,11 @@ pub(crate) async fn serve(shared: Shared, organisation: OrganisationId, mut mail
         }
         // first the waits for a turn and the head: whoever comes meanwhile is in this transaction, and needs none of their own
         let (_open, store) = (shared.open().acquire().await, shared.store());
-        let begun = if locked > 0 { store.write(organisation).await } else { store.batch(organisation).await };
+        let begun = match mode {
+            Mode::Optimistic => store.batch(organisation).await,
+            Mode::InTurn => store.batch_in_turn(organisation).await,
+            Mode::Locked(_) => store.write(organisation).await,
+        };
         // no more than were admitted
         while let Ok(submission) = mailbox.try_recv() {
             queue.push(submission);
@@ -265,12 +278,16 @@ pub(crate) async fn serve(shared: Shared, organisation: OrganisationId, mut mail
         }
         // what was kept is gone unless this is committed
         let done = attempt(&shared, organisation, begun, &queue, &taken, std::mem::take(&mut kept)).await;
-        if locked == 0 && matches!(done, Err(StoreError::Overtaken)) {
-            // all of them still wait
-            locked = LOCKED;
-            continue;
+        match (mode, matches!(done, Err(StoreError::Overtaken))) {
+            (Mode::Locked(0 | 1), _) => mode = Mode::InTurn,
+            (Mode::Locked(left), _) => mode = Mode::Locked(left.saturating_sub(1)),
+            (_, true) => {
+                // all of them still wait
+                mode = if mode == Mode::Optimistic { Mode::InTurn } else { Mode::Locked(LOCKED) };
+                continue;
+            }
+            (_, false) => {}
         }
-        locked = locked.saturating_sub(1);
         let there = !matches!(done, Err(StoreError::Unknown));
         kept = tell(&shared, organisation, &mut queue, &taken, done);
         // an id that somebody made up keeps no task
@@ -292,7 +309,7 @@ fn tell(
     let kept = match done {
         Ok(Batched { head, ends, kept }) => {
             // after the commit and before the answers: who reads an answer finds everybody told
-            shared.hub().publish(organisation, head.seq);
+            shared.hub().publish_commit(organisation, head.seq);
             for ((slot, take), end) in taken.iter().zip(ends) {
                 if matches!(end.stopped, Some(Stop::Full)) {
                     // it was not served, and keeps its place

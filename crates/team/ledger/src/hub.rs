@@ -1,18 +1,21 @@
 //! Who listens to an organisation learns that it moved. Only the last number is kept for each: a listener that is slow misses numbers
 //! and never the last one.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use domain::id::OrganisationId;
-use tokio::sync::watch;
+use tokio::sync::{Notify, watch};
 
 use crate::store::OrgStore;
 
 #[derive(Debug, Clone, Default)]
 pub struct Hub {
     listened: Arc<Mutex<BTreeMap<OrganisationId, watch::Sender<u64>>>>,
+    /// What this process has committed and not yet announced ([`OrgStore::relay`]).
+    committed: Arc<Mutex<BTreeSet<OrganisationId>>>,
+    has_committed: Arc<Notify>,
 }
 
 impl Hub {
@@ -33,6 +36,28 @@ impl Hub {
                 newer
             });
         }
+    }
+
+    /// As [`Hub::publish`], for a commit of this process.
+    pub(crate) fn publish_commit(&self, organisation: OrganisationId, seq: u64) {
+        self.publish(organisation, seq);
+        self.committed.lock().unwrap_or_else(PoisonError::into_inner).insert(organisation);
+        self.has_committed.notify_one();
+    }
+
+    /// Waits for a commit, and returns the organisations of all since the last call. Cancelling it loses none.
+    pub(crate) async fn take_committed(&self) -> BTreeSet<OrganisationId> {
+        loop {
+            let committed = std::mem::take(&mut *self.committed.lock().unwrap_or_else(PoisonError::into_inner));
+            if !committed.is_empty() {
+                return committed;
+            }
+            self.has_committed.notified().await;
+        }
+    }
+
+    pub(crate) fn is_listened(&self, organisation: OrganisationId) -> bool {
+        self.locked().get(&organisation).is_some_and(|sender| sender.receiver_count() > 0)
     }
 
     /// The organisations that somebody listens to; the others are forgotten.

@@ -342,6 +342,17 @@ impl Ledger {
         let mut tx = self.store().read(organisation).await?;
         active_member(tx.as_mut(), person).await
     }
+
+    /// Checks that somebody is a member now. Unlike [`Ledger::member`], it shares its round trips with other organisations.
+    ///
+    /// # Errors
+    /// As [`Ledger::member`].
+    #[boxed::boxed]
+    pub async fn check_member(&self, organisation: OrganisationId, person: PersonId) -> Result<(), Fault> {
+        // one row needs no snapshot, so the batch isn't committed
+        let mut tx = self.store().batch(organisation).await?;
+        active_member(tx.as_mut(), person).await.map(drop)
+    }
 }
 
 impl Ledger {

@@ -18,7 +18,7 @@ pub const SQLITE: [Step; 4] = [
     Step { name: "m0004_keys", up: include_str!("../sql/sqlite/m0004_keys.sql") },
 ];
 
-pub const POSTGRES: [Step; 7] = [
+pub const POSTGRES: [Step; 8] = [
     Step { name: "m0001_ledger", up: include_str!("../sql/postgres/m0001_ledger.sql") },
     Step { name: "m0002_quarantine_by_person", up: include_str!("../sql/postgres/m0002_quarantine_by_person.sql") },
     Step { name: "m0003_log_by_post", up: include_str!("../sql/postgres/m0003_log_by_post.sql") },
@@ -26,6 +26,7 @@ pub const POSTGRES: [Step; 7] = [
     Step { name: "m0005_together", up: include_str!("../sql/postgres/m0005_together.sql") },
     Step { name: "m0006_erasure", up: include_str!("../sql/postgres/m0006_erasure.sql") },
     Step { name: "m0007_keys", up: include_str!("../sql/postgres/m0007_keys.sql") },
+    Step { name: "m0008_replicas", up: include_str!("../sql/postgres/m0008_replicas.sql") },
 ];
 
 /// Brings a SQLite database up to date, in one transaction.

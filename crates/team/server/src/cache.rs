@@ -7,6 +7,8 @@ use std::hash::{Hash, Hasher};
 use std::marker::PhantomData;
 use std::sync::Arc;
 
+use tokio::sync::OnceCell;
+
 pub(crate) trait Key: Any + Send + Sync {
     fn equals(&self, other: &dyn Any) -> bool;
     fn hash_into(&self, hasher: &mut dyn Hasher);
@@ -86,6 +88,21 @@ impl<K: Key + Clone, V: Any + Send + Sync + Clone> Cache<K, V> {
     }
 }
 
+/// A cache whose missing values are loaded once, however many requests need them at the same time.
+pub(crate) type Loading<K, V> = Cache<K, Arc<OnceCell<V>>>;
+
+impl<K: Key + Clone, V: Any + Send + Sync + Clone> Loading<K, V> {
+    pub(crate) fn loaded(&self, key: &K) -> Option<V> {
+        self.get(key)?.as_ref().get().cloned()
+    }
+
+    /// An entry's lifetime starts before its load, and invalidating it also discards a load that is under way.
+    pub(crate) async fn get_or_load<E>(&self, key: &K, load: impl Future<Output = Result<V, E>>) -> Result<V, E> {
+        let cell = self.get_or_default(key).0;
+        cell.get_or_try_init(|| load).await.cloned()
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -105,5 +122,17 @@ mod tests {
         assert_eq!((cache.get_or_default(&"ada"), cache.get_or_default(&"ben")), ((7, false), (0, true)));
         cache.invalidate(&"ada");
         assert_eq!((cache.get(&"ada"), cache.get(&"ben")), (None, Some(0)));
+    }
+
+    #[tokio::test]
+    async fn concurrent_misses_share_one_load_and_a_failure_is_not_kept() {
+        let cache: Loading<&str, u8> = Cache::new(capacity(10));
+        let slow = |result: Result<u8, ()>| async move {
+            tokio::task::yield_now().await;
+            result
+        };
+        let loads = [Err(()), Ok(1), Ok(2)].map(|result| cache.get_or_load(&"ada", slow(result)));
+        assert_eq!(futures::future::join_all(loads).await, [Err(()), Ok(1), Ok(1)]);
+        assert_eq!((cache.loaded(&"ada"), cache.loaded(&"ben")), (Some(1), None));
     }
 }

@@ -24,7 +24,7 @@ pub(crate) fn start(app: &App) -> JoinSet<()> {
         ("encryption", |app| Box::pin(at_rest::jobs::run(app))),
         ("key_file", |app| Box::pin(keys::rotate::watch(app))),
         // other servers on the same database commit too
-        ("replicas", |app| Box::pin(async move { app.ledger.hub().poll(app.ledger.store(), Hub::POLL).await })),
+        ("replicas", |app| Box::pin(follow_replicas(app))),
         ("ownership", |app| Box::pin(organisations::owners::run(app))),
         ("presence", |app| Box::pin(organisations::presence::run(app))),
     ];
@@ -33,4 +33,9 @@ pub(crate) fn start(app: &App) -> JoinSet<()> {
         app.jobs.supervise(name, move || start(shared.clone()))
     });
     JoinSet::from_iter(supervised)
+}
+
+async fn follow_replicas(app: App) {
+    let (hub, store) = (app.ledger.hub(), app.ledger.store());
+    tokio::join!(store.relay(hub), hub.poll(store, Hub::POLL));
 }

@@ -27,6 +27,7 @@ pub use self::keyring::Keyring;
 pub use self::reencrypt::Position;
 use self::transaction::EncryptedTx;
 use crate::error::StoreError;
+use crate::hub::Hub;
 use crate::store::{Head, OrgStore, OrgTx, Stored};
 
 /// Protects organisations' keys with the server's key.
@@ -134,12 +135,25 @@ impl OrgStore for EncryptedStore {
         self.encrypting(organisation, self.batch_with_key(organisation).await?)
     }
 
+    async fn batch_in_turn(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
+        let tx = self.inner.batch_in_turn(organisation).await?;
+        if tx.head().keys.is_some() {
+            return self.encrypting(organisation, tx);
+        }
+        drop(tx);
+        self.batch(organisation).await
+    }
+
     async fn read(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
         self.encrypting(organisation, self.inner.read(organisation).await?)
     }
 
     async fn heads(&self, organisations: &[OrganisationId]) -> Stored<Vec<(OrganisationId, u64)>> {
         self.inner.heads(organisations).await
+    }
+
+    async fn relay(&self, hub: &Hub) {
+        self.inner.relay(hub).await;
     }
 
     async fn close(&self) {

@@ -145,6 +145,10 @@ impl OrgTx for EncryptedTx {
         self.inner.erase(rows, &encrypted, person).await
     }
 
+    fn prefetch(&mut self, sums: bool, seqs: Vec<u64>) {
+        self.inner.prefetch(sums, seqs);
+    }
+
     async fn chain_at(&mut self, seq: u64) -> Stored<Option<Digest>> {
         self.inner.chain_at(seq).await
     }

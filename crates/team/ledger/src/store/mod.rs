@@ -28,6 +28,7 @@ pub use postgres::PgStore;
 pub use sqlite::SqliteStore;
 
 use crate::error::StoreError;
+use crate::hub::Hub;
 
 pub type Stored<T> = Result<T, StoreError>;
 
@@ -248,11 +249,21 @@ pub trait OrgStore: Send + Sync + std::fmt::Debug {
         self.write(organisation).await
     }
 
+    /// As [`OrgStore::batch`], for an organisation that other servers write to as well. It waits for its turn among them, so it is
+    /// rarely overtaken.
+    async fn batch_in_turn(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
+        self.batch(organisation).await
+    }
+
     /// Everything as it is at one moment.
     async fn read(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>>;
 
     /// The last number of each of these that is there.
     async fn heads(&self, organisations: &[OrganisationId]) -> Stored<Vec<(OrganisationId, u64)>>;
+
+    /// Announces the commits of `hub`'s ledger to other servers, and publishes theirs, until it is dropped. It may miss some, so
+    /// [`Hub::poll`] must run too. A store that can't do this returns at once.
+    async fn relay(&self, _hub: &Hub) {}
 
     /// Gives the connections back. Where it is files, they are whole afterwards, and can be copied.
     async fn close(&self) {}
@@ -284,6 +295,9 @@ pub trait OrgTx: Send {
 
     /// What every batch asks first, in one trip: of a small batch the trips cost more than all else.
     async fn look_up(&mut self, clients: &[Uuid], mids: &[Uuid], keys: &[Key]) -> Stored<Found>;
+
+    /// A hint that [`OrgTx::sums`], and [`OrgTx::chain_at`] for `seqs`, will follow. The next [`OrgTx::look_up`] may read them too.
+    fn prefetch(&mut self, _sums: bool, _seqs: Vec<u64>) {}
 
     /// The chain at a number that is not 0, if that number is in the log.
     async fn chain_at(&mut self, seq: u64) -> Stored<Option<Digest>>;

@@ -8,6 +8,9 @@
 //! A key is looked up as `BETWEEN k AND k ORDER BY`, which only its own index answers without sorting. With `=` the planner takes any index
 //! that begins with the organisation while its statistics know that as small, and goes through all its rows for each key from then on.
 
+mod columns;
+mod relay;
+mod reserve;
 mod trips;
 
 use std::sync::Arc;
@@ -15,12 +18,14 @@ use std::sync::Arc;
 use domain::id::{OrganisationId, PersonId, PostId};
 use domain::{Key, Scope};
 use jiff::Timestamp;
-use sqlx::postgres::{PgConnectOptions, PgPool, PgRow};
+use sqlx::postgres::{PgConnectOptions, PgPool};
 use sqlx::{AssertSqlSafe, PgConnection, Postgres, Row as _, Transaction};
 use uuid::Uuid;
 use wire::hash::{Digest, key_bytes, kind_of};
 
-use self::trips::{Part, Version};
+use self::columns::{limited, log_row, places, stored_row};
+use self::reserve::{Reservation, Reservations, lock_key};
+use self::trips::{Part, Prefetch, Prefetched, Version};
 use super::found::Wanted;
 use super::pool::postgres_pool;
 use super::together::{IDS_MAX, Together, written};
@@ -29,15 +34,19 @@ use super::{
     Stored, StoredRow, column, guarded,
 };
 use crate::error::StoreError;
+use crate::hub::Hub;
 
 /// Bytes of the texts of one shared transaction, except for the first organisation in it: well within the timeout of a statement.
 const BYTES: usize = 2_000_000;
+
+type LookUps = Together<(Wanted, Prefetch), Stored<(Found, Prefetched)>>;
 
 #[derive(Debug, Clone)]
 pub struct PgStore {
     pool: PgPool,
     heads: Arc<Together<(), (Head, Version)>>,
-    look_ups: Arc<Together<Wanted, Stored<Found>>>,
+    reservations: Reservations,
+    look_ups: Arc<LookUps>,
     writes: Arc<Together<Part, ()>>,
 }
 
@@ -68,7 +77,7 @@ impl PgStore {
         let writes = Together::new(eighth.saturating_mul(2), BYTES, &pool, |pool, parts| async move {
             written(parts.len(), trips::write(&pool, &parts).await)
         });
-        Ok(Self { pool, heads, look_ups, writes })
+        Ok(Self { reservations: Reservations::new(&pool, eighth.saturating_add(1)), pool, heads, look_ups, writes })
     }
 
     #[boxed::boxed]
@@ -83,23 +92,17 @@ impl PgStore {
         Ok(self.pool.begin_with(AssertSqlSafe(begin)).await?)
     }
 
-    /// Begins, and reads the head by `head`.
-    async fn begin(
-        &self,
-        begin: &str,
-        head: &'static str,
-        org: Uuid,
-    ) -> Stored<(Transaction<'static, Postgres>, Head)> {
-        let mut transaction = self.transaction(begin, org).await?;
-        let row = sqlx::query(head).bind(org).fetch_optional(&mut *transaction).await?;
-        Ok((transaction, column::head(&row.ok_or(StoreError::Unknown)?)?))
+    fn judging(&self, org: Uuid, head: Head, version: Version, reservation: Option<Reservation>) -> Box<dyn OrgTx> {
+        let within = Within::Judging { store: self.clone(), version, reservation, reader: None, write: None };
+        PgTx::boxed(org, head, within)
     }
 }
 
-/// The clock outside: inside it would be read before the wait for the lock.
+/// The clock outside: inside it would be read before the wait for the lock. The advisory lock waits for a reservation ([`reserve`]).
 const LOCKED_HEAD: &str = "\
     SELECT seq, epoch, chain, floor, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint, keys FROM (\
-    SELECT seq, epoch, chain, floor, keys FROM ledger_org WHERE org_id = $1 FOR UPDATE) o";
+    SELECT seq, epoch, chain, floor, keys FROM ledger_org WHERE org_id = $1 \
+    AND (SELECT pg_advisory_xact_lock($2)) IS NOT NULL FOR UPDATE) o";
 
 const HEAD: &str = "\
     SELECT seq, epoch, chain, floor, (extract(epoch FROM clock_timestamp()) * 1000000)::bigint, keys FROM ledger_org WHERE org_id = $1";
@@ -123,21 +126,33 @@ impl OrgStore for PgStore {
 
     async fn write(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
         let org = organisation.uuid();
-        let (transaction, head) = self.begin("BEGIN", LOCKED_HEAD, org).await?;
-        Ok(Box::new(PgTx { org, head, within: Within::Writing(transaction) }) as _)
+        let mut transaction = self.transaction("BEGIN", org).await?;
+        let row = sqlx::query(LOCKED_HEAD).bind(org).bind(lock_key(org)).fetch_optional(&mut *transaction).await?;
+        Ok(PgTx::boxed(org, column::head(&row.ok_or(StoreError::Unknown)?)?, Within::Writing(transaction)))
     }
 
     async fn batch(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
         let org = organisation.uuid();
         let (head, version) = self.heads.ask(org, 1, ()).await?.ok_or(StoreError::Unknown)?;
-        let within = Within::Judging { store: self.clone(), version, reader: None, write: None };
-        Ok(Box::new(PgTx { org, head, within }) as _)
+        Ok(self.judging(org, head, version, None))
+    }
+
+    async fn batch_in_turn(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
+        match self.reservations.take(organisation.uuid()).await {
+            Some((head, version, held)) => Ok(self.judging(organisation.uuid(), head, version, Some(held))),
+            None => self.write(organisation).await,
+        }
     }
 
     async fn read(&self, organisation: OrganisationId) -> Stored<Box<dyn OrgTx>> {
         let org = organisation.uuid();
-        let (transaction, head) = self.begin("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY", HEAD, org).await?;
-        Ok(Box::new(PgTx { org, head, within: Within::Reading(transaction) }) as _)
+        let mut transaction = self.transaction("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY", org).await?;
+        let row = sqlx::query(HEAD).bind(org).fetch_optional(&mut *transaction).await?;
+        Ok(PgTx::boxed(org, column::head(&row.ok_or(StoreError::Unknown)?)?, Within::Reading(transaction)))
+    }
+
+    async fn relay(&self, hub: &Hub) {
+        relay::run(&self.pool, hub).await;
     }
 
     async fn heads(&self, organisations: &[OrganisationId]) -> Stored<Vec<(OrganisationId, u64)>> {
@@ -154,6 +169,7 @@ enum Within {
     Judging {
         store: PgStore,
         version: Version,
+        reservation: Option<Reservation>,
         /// From the first question on that is not shared.
         reader: Option<Transaction<'static, Postgres>>,
         write: Option<Box<BatchWrite>>,
@@ -164,9 +180,15 @@ struct PgTx {
     org: Uuid,
     head: Head,
     within: Within,
+    prefetch: Prefetch,
+    prefetched: Prefetched,
 }
 
 impl PgTx {
+    fn boxed(org: Uuid, head: Head, within: Within) -> Box<dyn OrgTx> {
+        Box::new(Self { org, head, within, prefetch: Prefetch::default(), prefetched: Prefetched::default() })
+    }
+
     async fn connection(&mut self) -> Stored<&mut PgConnection> {
         Ok(match &mut self.within {
             Within::Reading(transaction) | Within::Writing(transaction) => transaction,
@@ -176,59 +198,6 @@ impl PgTx {
             }
         })
     }
-}
-
-fn limited(limit: usize) -> i64 {
-    i64::try_from(limit).unwrap_or(i64::MAX)
-}
-
-fn keys(keys: impl Iterator<Item = Key>) -> (Vec<i16>, Vec<Vec<u8>>) {
-    keys.map(|key| (i16::from(kind_of(key)), key_bytes(key))).unzip()
-}
-
-type Places = (Vec<String>, Vec<i64>, Vec<i16>, Vec<Vec<u8>>);
-
-fn places(places: &[(Scope, After)]) -> Places {
-    let mut all = Places::default();
-    for (scope, after) in places {
-        let (q, kind, id) = column::after(*after);
-        all.0.push(scope.to_string());
-        all.1.push(q);
-        all.2.push(kind);
-        all.3.push(id);
-    }
-    all
-}
-
-/// Columns: kind, id, scope, q, hash, post, data.
-fn stored_row(row: &PgRow) -> Stored<StoredRow> {
-    Ok(StoredRow {
-        key: column::key(row.try_get(0)?, row.try_get(1)?)?,
-        scope: column::scope(row.try_get(2)?)?,
-        q: column::number(row.try_get(3)?)?,
-        hash: column::digest(row.try_get(4)?)?,
-        post: row.try_get::<Option<Uuid>, _>(5)?.map(PostId::new),
-        data: row.try_get(6)?,
-    })
-}
-
-/// Columns: all of [`LogRow`], in its order.
-fn log_row(row: &PgRow) -> Stored<LogRow> {
-    Ok(LogRow {
-        seq: column::number(row.try_get(0)?)?,
-        client: row.try_get(1)?,
-        n: column::number(row.try_get(2)?)?,
-        mid: row.try_get(3)?,
-        h: column::short(row.try_get(4)?)?,
-        v: u16::try_from(row.try_get::<i16, _>(5)?).map_err(|_| StoreError::Damaged)?,
-        kind: row.try_get(6)?,
-        actor: PersonId::new(row.try_get(7)?),
-        claimed_at: column::instant(row.try_get(8)?)?,
-        at: column::instant(row.try_get(9)?)?,
-        body: row.try_get(10)?,
-        result: column::digest(row.try_get(11)?)?,
-        chain: column::digest(row.try_get(12)?)?,
-    })
 }
 
 #[boxed::async_impl]
@@ -276,15 +245,26 @@ impl OrgTx for PgTx {
 
     async fn look_up(&mut self, clients: &[Uuid], mids: &[Uuid], keys: &[Key]) -> Stored<Found> {
         let (org, wanted) = (self.org, Wanted::new(clients, mids, keys));
-        let found = match &mut self.within {
+        let (ids, asked) = (wanted.ids(), (wanted, std::mem::take(&mut self.prefetch)));
+        let answer = match &mut self.within {
             // who holds a connection must not wait for a trip that needs one
-            Within::Judging { store, reader: None, .. } => store.look_ups.ask(org, wanted.ids(), wanted).await?,
-            _ => trips::look_up(self.connection().await?, &[(org, wanted)]).await?.remove(&org),
+            Within::Judging { store, reader: None, .. } => store.look_ups.ask(org, ids, asked).await?,
+            _ => trips::look_up(self.connection().await?, &[(org, asked)]).await?.remove(&org),
         };
-        Ok(found.transpose()?.unwrap_or_default())
+        let (found, Prefetched { sums, chains }) = answer.transpose()?.unwrap_or_default();
+        self.prefetched.sums = sums.or(self.prefetched.sums.take());
+        self.prefetched.chains.extend(chains);
+        Ok(found)
+    }
+
+    fn prefetch(&mut self, sums: bool, seqs: Vec<u64>) {
+        self.prefetch = Prefetch { sums, seqs };
     }
 
     async fn chain_at(&mut self, seq: u64) -> Stored<Option<Digest>> {
+        if let Some(chain) = self.prefetched.chains.get(&seq) {
+            return Ok(Some(*chain));
+        }
         let row = sqlx::query("SELECT chain FROM ledger_log WHERE org_id = $1 AND seq BETWEEN $2 AND $2 ORDER BY seq")
             .bind(self.org)
             .bind(column::signed(seq))
@@ -294,6 +274,9 @@ impl OrgTx for PgTx {
     }
 
     async fn sums(&mut self) -> Stored<Vec<(Scope, ScopeSum)>> {
+        if let Some(sums) = self.prefetched.sums.take() {
+            return Ok(sums);
+        }
         let rows = sqlx::query("SELECT scope, sum, live FROM ledger_scope WHERE org_id = $1 ORDER BY scope")
             .bind(self.org)
             .fetch_all(self.connection().await?)
@@ -422,6 +405,7 @@ impl OrgTx for PgTx {
     }
 
     async fn flush(&mut self, write: BatchWrite) -> Stored<()> {
+        self.prefetched.sums = None;
         match &mut self.within {
             Within::Reading(_) => Err(StoreError::ReadOnly),
             Within::Writing(transaction) => {
@@ -544,7 +528,7 @@ impl OrgTx for PgTx {
     async fn commit(self: Box<Self>) -> Stored<()> {
         match self.within {
             Within::Reading(transaction) | Within::Writing(transaction) => Ok(transaction.commit().await?),
-            Within::Judging { store, version, reader, write } => {
+            Within::Judging { store, version, reservation, reader, write } => {
                 // others read with it while this one waits
                 drop(reader);
                 let held = match write {
@@ -555,6 +539,7 @@ impl OrgTx for PgTx {
                     // a refusal, too, may come of what another server has changed since
                     None => store.heads.ask(self.org, 1, ()).await?.is_some_and(|(_, now)| now == version),
                 };
+                drop(reservation);
                 if held { Ok(()) } else { Err(StoreError::Overtaken) }
             }
         }

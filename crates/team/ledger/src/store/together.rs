@@ -1,7 +1,7 @@
 //! One trip to the database for all organisations that ask the same kind of thing at the same time: of a small batch the trips, and
 //! the wait for the disk, cost more than all else.
 //!
-//! Nobody waits for company. Who finds a turn free goes alone; who does not stands in line, and goes with all that stand there.
+//! An idle server sends at once. While a trip is under way, questions queue up for the next, which starts beside it only if it is slow.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::pin::Pin;
@@ -16,6 +16,9 @@ use crate::error::StoreError;
 
 /// Longer than all of a database's own limits together: a connection that went silent must not keep its turn.
 const PATIENCE: Duration = Duration::from_secs(15);
+
+/// How long the queue waits for the trip under way before it starts another. Fewer, fuller trips cost less.
+const SLOW: Duration = Duration::from_millis(5);
 
 /// Ids that one trip asks for.
 pub(super) const IDS_MAX: usize = 2_000;
@@ -37,6 +40,8 @@ pub(super) struct Together<Q, A> {
     weight_max: usize,
     line: Mutex<Vec<Waits<Q, A>>>,
     turns: Semaphore,
+    /// Held by the trip that the queue waits for.
+    leading: Semaphore,
 }
 
 impl<Q, A> std::fmt::Debug for Together<Q, A> {
@@ -59,7 +64,13 @@ impl<Q: Send + 'static, A: Send + 'static> Together<Q, A> {
     {
         let database = database.clone();
         let trip: Box<Trip<Q, A>> = Box::new(move |all| Box::pin(trip(database.clone(), all)));
-        Arc::new(Self { trip, weight_max, line: Mutex::default(), turns: Semaphore::new(turns) })
+        Arc::new(Self {
+            trip,
+            weight_max,
+            line: Mutex::default(),
+            turns: Semaphore::new(turns),
+            leading: Semaphore::new(1),
+        })
     }
 
     /// `None`: the trip brought nothing for this organisation.
@@ -68,21 +79,28 @@ impl<Q: Send + 'static, A: Send + 'static> Together<Q, A> {
     /// Those of the trip, for all that went with it.
     pub async fn ask(self: &Arc<Self>, org: Uuid, weight: usize, asked: Q) -> Stored<Option<A>> {
         let (told, answer) = oneshot::channel();
-        self.line.lock().unwrap_or_else(PoisonError::into_inner).push(Waits { org, asked, weight, told });
-        let together = Arc::clone(self);
-        // on its own: others wait for it, whatever becomes of whoever asked. There are as many of these as questions, so none is left
-        tokio::spawn(async move { together.next().await });
+        {
+            let mut line = self.line.lock().unwrap_or_else(PoisonError::into_inner);
+            if line.is_empty() {
+                self.schedule();
+            }
+            line.push(Waits { org, asked, weight, told });
+        }
         answer.await.unwrap_or(Err(StoreError::Unavailable))
     }
 
-    async fn next(&self) {
+    /// A queue that isn't empty has exactly one trip scheduled. That is a task of its own, because a caller may be cancelled.
+    fn schedule(self: &Arc<Self>) {
+        tokio::spawn(Arc::clone(self).next());
+    }
+
+    async fn next(self: Arc<Self>) {
         let _turn = self.turns.acquire().await;
+        let _leading = tokio::time::timeout(SLOW, self.leading.acquire()).await;
+        // tasks that the last trip has woken can still join
+        tokio::task::yield_now().await;
         let (asked, told): (Vec<_>, Vec<_>) =
             self.take().into_iter().map(|one| ((one.org, one.asked), (one.org, one.told))).unzip();
-        // somebody who stood before took them along
-        if asked.is_empty() {
-            return;
-        }
         let mut answers =
             tokio::time::timeout(PATIENCE, (self.trip)(asked)).await.unwrap_or(Err(StoreError::Unavailable));
         for (org, told) in told {
@@ -92,14 +110,18 @@ impl<Q: Send + 'static, A: Send + 'static> Together<Q, A> {
     }
 
     /// Those whose turn it is.
-    fn take(&self) -> Vec<Waits<Q, A>> {
+    fn take(self: &Arc<Self>) -> Vec<Waits<Q, A>> {
         let mut line = self.line.lock().unwrap_or_else(PoisonError::into_inner);
         let (mut weight, mut taken) = (0_usize, BTreeSet::new());
-        line.extract_if(.., |next| {
+        let fits = |next: &mut Waits<Q, A>| {
             weight = weight.saturating_add(next.weight);
             (taken.is_empty() || weight <= self.weight_max) && taken.insert(next.org)
-        })
-        .collect()
+        };
+        let going = line.extract_if(.., fits).collect();
+        if !line.is_empty() {
+            self.schedule();
+        }
+        going
     }
 }
 

@@ -17,6 +17,7 @@ mod owners;
 mod postgres;
 mod pull_speed;
 mod replica;
+mod replicas;
 mod rows;
 mod stories;
 mod storm;

@@ -24,7 +24,7 @@ async fn database() -> Option<&'static Addresses> {
 }
 
 /// As the role that the server works as.
-async fn options() -> Option<PgConnectOptions> {
+pub async fn options() -> Option<PgConnectOptions> {
     Some(database().await?.serving.parse().unwrap())
 }
 

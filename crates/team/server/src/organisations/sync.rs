@@ -38,7 +38,7 @@ impl Default for Lately {
 impl Lately {
     async fn let_in(&self, ledger: &Ledger, org: OrganisationId, person: PersonId) -> Result<(), Fault> {
         if self.0.get(&(org, person)).is_none() {
-            ledger.member(org, person).await?;
+            ledger.check_member(org, person).await?;
             self.0.insert((org, person), ());
         }
         Ok(())

@@ -45,21 +45,16 @@ pub(crate) fn confined() -> Error {
 }
 
 async fn confinement(app: &App, session: SessionId) -> Result<Option<Confinement>, Error> {
-    if let Some(known) = app.sso.sessions.get(&session) {
-        return Ok(known);
-    }
-    let mut tx = app.database.read().await?;
+    app.sso.sessions.get_or_load(&session, read_confinement(app, session)).await
+}
+
+#[boxed::boxed]
+async fn read_confinement(app: &App, session: SessionId) -> Result<Option<Confinement>, Error> {
     let sql = "SELECT sso_organisation, person_id FROM session WHERE id = $1 AND sso_organisation IS NOT NULL";
-    let found: Option<(Uuid, Uuid)> = tx.fetch_optional(sql, &[&session.uuid()]).await?;
-    let found = match found {
-        Some((organisation, person)) => {
-            let managed = is_managed(&mut tx, PersonId::new(person)).await?;
-            Some(Confinement { organisation: OrganisationId::new(organisation), managed })
-        }
-        None => None,
-    };
-    app.sso.sessions.insert(session, found);
-    Ok(found)
+    let found: Option<(Uuid, Uuid)> = app.database.fetch_optional(sql, &[&session.uuid()]).await?;
+    let Some((organisation, person)) = found else { return Ok(None) };
+    let managed = is_managed(&mut app.database.read().await?, PersonId::new(person)).await?;
+    Ok(Some(Confinement { organisation: OrganisationId::new(organisation), managed }))
 }
 
 /// Whether an organisation's provider is the only way into this account.
@@ -88,14 +83,14 @@ fn organisation_in(path: &str) -> Option<(OrganisationId, &str)> {
 /// Runs before every signed request. A confined session is refused wherever it isn't known to be safe.
 pub(crate) async fn guard(app: &App, signed: &Signed, method: &Method, path: &str) -> Result<(), Error> {
     // boxed, or every request would carry the room that the rare queries take
-    let confinement = match app.sso.sessions.get(&signed.session) {
+    let confinement = match app.sso.sessions.loaded(&signed.session) {
         Some(known) => known,
         None => Box::pin(confinement(app, signed.session)).await?,
     };
     match (organisation_in(path), confinement) {
         (Some((org, rest)), only) if only.is_none_or(|only| only.organisation == org) => {
             let explains = method == Method::GET && ["single-sign-on", "sign-in-policy"].contains(&rest);
-            if explains || app.sso.required.get(&org) == Some(Requirements::default()) {
+            if explains || app.sso.required.loaded(&org) == Some(Requirements::default()) {
                 return Ok(());
             }
             // this is how a member confirms their session

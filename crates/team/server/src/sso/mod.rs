@@ -78,8 +78,8 @@ const PROVIDER_TIME: Duration = Duration::from_secs(45);
 pub(crate) struct Shared {
     egress: Egress,
     /// A session's confinement never changes.
-    sessions: Cache<SessionId, Option<guard::Confinement>>,
-    required: Cache<OrganisationId, requirements::Requirements>,
+    sessions: cache::Loading<SessionId, Option<guard::Confinement>>,
+    required: cache::Loading<OrganisationId, requirements::Requirements>,
     providers: server_providers::Providers,
 }
 

@@ -42,12 +42,8 @@ impl Requirements {
     }
 
     async fn cached(app: &App, org: OrganisationId) -> Result<Self, sqlx::Error> {
-        if let Some(known) = app.sso.required.get(&org) {
-            return Ok(known);
-        }
-        let found = Self::read(&mut app.database.read_in(org).await?, org).await?;
-        app.sso.required.insert(org, found);
-        Ok(found)
+        let load = async { Self::read(&mut app.database.read_in(org).await?, org).await };
+        app.sso.required.get_or_load(&org, load).await
     }
 
     /// Owners are the way back in when a provider fails, and nobody sits at a team publisher.

@@ -1,17 +1,21 @@
-//! What PostgreSQL does for many organisations in one trip ([`super::super::together`]): the functions of `m0005_together.sql`.
+//! What PostgreSQL does for many organisations in one trip ([`super::super::together`]): the functions in `sql/postgres`.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+use domain::Scope;
 use domain::id::PostId;
+use sqlx::postgres::PgRow;
 use sqlx::{PgExecutor, Row as _};
 use uuid::Uuid;
+use wire::hash::Digest;
 
-use super::{keys, stored_row};
+use super::columns::{keys, stored_row};
+use super::reserve::lock_key;
 use crate::error::StoreError;
 use crate::store::column::{self, signed};
 use crate::store::found::{self, Wanted};
-use crate::store::{BatchWrite, Found, Head, Receipt, Stored, answer_json};
+use crate::store::{BatchWrite, Found, Head, Receipt, ScopeSum, Stored, answer_json};
 
 /// The transaction that last wrote to an organisation. Only ever compared for equality.
 pub(super) type Version = i64;
@@ -27,19 +31,68 @@ pub(super) struct Part {
 /// Of those that are there.
 pub(super) async fn heads(database: impl PgExecutor<'_>, orgs: &[Uuid]) -> Stored<BTreeMap<Uuid, (Head, Version)>> {
     let rows = sqlx::query("SELECT * FROM ledger_heads_with_keys($1)").bind(orgs).fetch_all(database).await?;
-    rows.iter().map(|row| Ok((row.try_get(6)?, (column::head(row)?, row.try_get(5)?)))).collect()
+    rows.iter().map(head).collect()
 }
 
-/// Of those of which anything was found.
+/// Of those whose advisory lock was free. The function takes its snapshots after the locks, so it sees their last holders' writes.
+pub(super) async fn reserve(database: impl PgExecutor<'_>, orgs: &[Uuid]) -> Stored<BTreeMap<Uuid, (Head, Version)>> {
+    let asked = sqlx::query(
+        "SELECT * FROM ledger_heads_with_keys(array(\
+         SELECT o.id FROM unnest($1::uuid[], $2::bigint[]) o (id, key) WHERE pg_try_advisory_xact_lock(o.key)))",
+    );
+    let rows = asked.bind(orgs).bind(each(orgs, |org| lock_key(*org))).fetch_all(database).await?;
+    rows.iter().map(head).collect()
+}
+
+fn head(row: &PgRow) -> Stored<(Uuid, (Head, Version))> {
+    Ok((row.try_get(6)?, (column::head(row)?, row.try_get(5)?)))
+}
+
+/// The kinds under which `ledger_look_up_batch` returns what was prefetched.
+const SUM: i16 = -3;
+const CHAIN: i16 = -4;
+
+/// What a look-up reads beside the records ([`crate::store::OrgTx::prefetch`]).
+#[derive(Debug, Default)]
+pub(super) struct Prefetch {
+    pub sums: bool,
+    pub seqs: Vec<u64>,
+}
+
+/// The answers to a [`Prefetch`]. What is missing here is read in the usual way.
+#[derive(Debug, Default)]
+pub(super) struct Prefetched {
+    pub sums: Option<Vec<(Scope, ScopeSum)>>,
+    pub chains: BTreeMap<u64, Digest>,
+}
+
+impl Prefetched {
+    fn read(rows: &[PgRow]) -> Stored<Self> {
+        let mut all = Self::default();
+        for row in rows {
+            let (number, bytes): (u64, &[u8]) = (column::number(row.try_get(3)?)?, row.try_get(4)?);
+            if row.try_get::<i16, _>(0)? == SUM {
+                let sum = ScopeSum { sum: u128::from_le_bytes(column::short(bytes)?.0), rows: number };
+                all.sums.get_or_insert_default().push((column::scope(row.try_get(2)?)?, sum));
+            } else {
+                all.chains.insert(number, column::digest(bytes)?);
+            }
+        }
+        Ok(all)
+    }
+}
+
+/// A row that can't be read is an error of its organisation alone.
 pub(super) async fn look_up(
     database: impl PgExecutor<'_>,
-    all: &[(Uuid, Wanted)],
-) -> Stored<BTreeMap<Uuid, Stored<Found>>> {
-    let (keys_at, wanted) = joined(all, |wanted| &wanted.keys);
+    all: &[(Uuid, (Wanted, Prefetch))],
+) -> Stored<BTreeMap<Uuid, Stored<(Found, Prefetched)>>> {
+    let (keys_at, wanted) = joined(all, |(wanted, _)| &wanted.keys);
     let (kinds, ids) = keys(wanted.into_iter().copied());
-    let (clients_at, clients) = joined(all, |wanted| &wanted.clients);
-    let (mids_at, mids) = joined(all, |wanted| &wanted.mids);
-    let asked = sqlx::query("SELECT * FROM ledger_look_up($1, $2, $3, $4, $5, $6, $7, $8)")
+    let (clients_at, clients) = joined(all, |(wanted, _)| &wanted.clients);
+    let (mids_at, mids) = joined(all, |(wanted, _)| &wanted.mids);
+    let (seqs_at, seqs) = joined(all, |(_, prefetch)| &prefetch.seqs);
+    let asked = sqlx::query("SELECT * FROM ledger_look_up_batch($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)")
         .bind(each(all, |(org, _)| *org))
         .bind(keys_at)
         .bind(kinds)
@@ -47,8 +100,23 @@ pub(super) async fn look_up(
         .bind(clients_at)
         .bind(clients)
         .bind(mids_at)
-        .bind(mids);
-    found::read(&asked.fetch_all(database).await?, stored_row)
+        .bind(mids)
+        .bind(seqs_at)
+        .bind(each(&seqs, |seq| signed(**seq)))
+        .bind(each(all, |(_, (_, prefetch))| prefetch.sums));
+    let (mut rows, mut prefetched) = (Vec::new(), BTreeMap::<Uuid, Vec<PgRow>>::new());
+    for row in asked.fetch_all(database).await? {
+        match row.try_get::<i16, _>(0)? {
+            SUM | CHAIN => prefetched.entry(row.try_get(7)?).or_default().push(row),
+            _ => rows.push(row),
+        }
+    }
+    let mut found = found::read(&rows, stored_row)?;
+    let mut answer = |org: &Uuid| -> Stored<(Found, Prefetched)> {
+        let found = found.remove(org).transpose()?.unwrap_or_default();
+        Ok((found, Prefetched::read(&prefetched.remove(org).unwrap_or_default())?))
+    };
+    Ok(all.iter().map(|(org, _)| (*org, answer(org))).collect())
 }
 
 static WRITE: LazyLock<String> = LazyLock::new(|| {
