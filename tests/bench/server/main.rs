@@ -1,6 +1,7 @@
 //! `cargo xtask bench --server`: the `sendoff-server` that `SENDOFF_TEST_SERVER` names, with encryption and its default rate limits.
 //!
 //! Arguments choose among `memory`, `sqlite`, `postgres`, `replicas` and `pouchdb`. `--quick` skips the large organisations.
+//! `--goals` measures only what the goals at the end compare.
 
 #![allow(
     clippy::unwrap_used,
@@ -27,6 +28,7 @@ use deployment::Deployment;
 use measure::{disk_syncs, event_latency, percentile, row, throughput, timed};
 
 const PARTS: [&str; 5] = ["memory", "sqlite", "postgres", "replicas", "pouchdb"];
+const FLAGS: [&str; 2] = ["--quick", "--goals"];
 const PATIENCE: Duration = Duration::from_secs(60);
 /// Numbers of organisations, and of the clients that they have in all.
 const LOADS: [(usize, usize); 2] = [(1, 256), (100, 400)];
@@ -35,34 +37,86 @@ const POSTS_PER_PUSH: [usize; 2] = [1, 16];
 const PAGE: usize = 250;
 const PULLS: usize = 20;
 const SHORT_PAUSE: Duration = Duration::from_millis(20);
+const OTHER_REPLICA: &str = "push to an event stream of the other replica";
+/// The load and the posts per push that the goals compare.
+const GOAL: ((usize, usize), usize) = (LOADS[1], 1);
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Rows {
+    All,
+    Goals,
+}
+
+impl Rows {
+    fn loads(self) -> &'static [(usize, usize)] {
+        if self == Self::All { &LOADS } else { &[GOAL.0] }
+    }
+
+    fn posts_per_push(self) -> &'static [usize] {
+        if self == Self::All { &POSTS_PER_PUSH } else { &[GOAL.1] }
+    }
+}
+
+/// What the goals need of a deployment.
+#[derive(Clone, Copy, Default)]
+struct Figures {
+    rate: Option<f64>,
+    latency_ms: Option<f64>,
+}
 
 fn main() {
-    let (quick, chosen): (Vec<_>, Vec<_>) = std::env::args().skip(1).partition(|argument| argument == "--quick");
+    let (flags, chosen): (Vec<_>, Vec<_>) = std::env::args().skip(1).partition(|argument| argument.starts_with("--"));
     assert!(chosen.iter().all(|part| PARTS.contains(&part.as_str())), "choose among {PARTS:?}");
-    let sizes: &[usize] = if quick.is_empty() { &[1_000, 100_000] } else { &[1_000] };
+    assert!(flags.iter().all(|flag| FLAGS.contains(&flag.as_str())), "the options are {FLAGS:?}");
+    let [quick, only_goals] = FLAGS.map(|name| flags.iter().any(|flag| flag == name));
+    let sizes: &[usize] = if quick { &[1_000] } else { &[1_000, 100_000] };
+    let rows = if only_goals { Rows::Goals } else { Rows::All };
+    let (mut one, mut two, mut baseline) = (Figures::default(), Figures::default(), None);
     row("", "result", "target", "");
     for part in PARTS.into_iter().filter(|part| chosen.is_empty() || chosen.iter().any(|one| one == part)) {
         match part {
+            "memory" | "sqlite" if only_goals => {}
             "memory" => memory(),
-            "pouchdb" => pouchdb::measure(),
+            "pouchdb" => baseline = pouchdb::measure(rows),
             "sqlite" => {
                 println!("\nSQLite");
-                pushes(None, 1);
+                pushes(None, 1, rows);
                 pulls(None, sizes);
             }
             _ => match Cluster::start(Syncs::Always) {
                 None => println!("\n{part}: not measured, because PostgreSQL isn't installed"),
                 Some(cluster) if part == "replicas" => {
                     println!("\nTwo replicas on PostgreSQL, with each organisation's clients on both");
-                    pushes(Some(&cluster), 2);
+                    two = pushes(Some(&cluster), 2, rows);
                 }
                 Some(cluster) => {
                     println!("\nPostgreSQL");
-                    pushes(Some(&cluster), 1);
-                    pulls(Some(&cluster), sizes);
+                    one = pushes(Some(&cluster), 1, rows);
+                    if !only_goals {
+                        pulls(Some(&cluster), sizes);
+                    }
                 }
             },
         }
+    }
+    goals(one, two, baseline);
+}
+
+/// Prints those whose parts were measured.
+fn goals(one: Figures, two: Figures, baseline: Option<f64>) {
+    let verdict = |met: bool| if met { "met" } else { "MISSED" };
+    println!("\nGoals; {}", load_name(GOAL.0, GOAL.1));
+    for (what, rates, least) in [
+        ("PostgreSQL, against express-pouchdb", one.rate.zip(baseline), 3.0),
+        ("two replicas, against one", two.rate.zip(one.rate), 0.9),
+    ] {
+        if let Some((rate, against)) = rates {
+            let note = format!("{}: {rate:.0}/s against {against:.0}/s", verdict(rate / against >= least));
+            row(what, &format!("{:.2} x", rate / against), &format!(">= {least} x"), &note);
+        }
+    }
+    if let Some(p99) = two.latency_ms {
+        row(OTHER_REPLICA, &format!("p99 {p99:.1} ms"), "<= 50 ms", verdict(p99 <= 50.0));
     }
 }
 
@@ -86,7 +140,7 @@ fn load_name((organisations, clients): (usize, usize), posts: usize) -> String {
     format!("organisations: {organisations}, clients: {clients}, posts per push: {posts}")
 }
 
-fn pushes(cluster: Option<&Cluster>, replicas: usize) {
+fn pushes(cluster: Option<&Cluster>, replicas: usize, rows: Rows) -> Figures {
     let server = Deployment::start(cluster, replicas, &[2]);
     let syncs = disk_syncs(server.folder.path());
     row("baseline: fdatasync", &format!("{syncs:.0}/s"), "", "");
@@ -95,27 +149,31 @@ fn pushes(cluster: Option<&Cluster>, replicas: usize) {
     row("baseline: empty requests", &format!("{empty:.0}/s"), "", &note);
 
     let [mut writer, reader] = [0, 1].map(|number| Client::new(server.port(number), &server.organisations[0], number));
-    let (what, target, period) = match replicas {
-        1 => ("push to another client's event stream", "<= 50 ms", SHORT_PAUSE),
-        _ => ("push to an event stream of the other replica", "", Hub::POLL),
+    let (what, period) = match replicas {
+        1 => ("push to another client's event stream", SHORT_PAUSE),
+        _ => (OTHER_REPLICA, Hub::POLL),
     };
-    event_latency(what, target, period, reader.listen(), "poke", || writer.push(1));
+    let latency_ms = event_latency(what, "<= 50 ms", period, reader.listen(), "poke", || writer.push(1));
+    let mut figures = Figures { rate: None, latency_ms: Some(latency_ms) };
     drop(server);
 
-    for load @ (organisations, clients) in LOADS {
+    for &load in rows.loads() {
+        let (organisations, clients) = load;
         let members = if organisations == 1 { 8 } else { 1 };
         let server = Deployment::start(cluster, replicas, &vec![members; organisations]);
         let client = |number: usize| {
             Client::new(server.port(number), &server.organisations[number * organisations / clients], number)
         };
         let target = if organisations == 1 && cluster.is_some() { ">= 8000/s" } else { ">= 5000/s" };
-        for posts in POSTS_PER_PUSH {
+        for &posts in rows.posts_per_push() {
             let (requests, note) = throughput((0..clients).map(client).collect(), |client| client.push(posts));
             let rate = requests * posts as f64;
             let note = format!("{:.1} x fdatasync, {:.2} x empty requests; {note}", rate / syncs, rate / empty);
             row(&load_name(load, posts), &format!("{rate:.0}/s"), target, &note);
+            figures.rate = figures.rate.or(((load, posts) == GOAL).then_some(rate));
         }
     }
+    figures
 }
 
 fn pulls(cluster: Option<&Cluster>, sizes: &[usize]) {

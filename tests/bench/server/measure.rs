@@ -63,7 +63,7 @@ pub fn throughput<C: Send>(clients: Vec<C>, request: impl Fn(&mut C) + Sync) -> 
     (times.len() as f64 / seconds, note)
 }
 
-/// Prints the time from the start of a push until `event` arrives on the stream.
+/// Prints the time from the start of a push until `event` arrives on the stream, and returns its p99 in milliseconds.
 ///
 /// The pauses between pushes vary over `period`, so that pushes don't fall into step with a server that polls.
 pub fn event_latency(
@@ -73,7 +73,7 @@ pub fn event_latency(
     mut stream: Connection,
     event: &'static str,
     mut push: impl FnMut(),
-) {
+) -> f64 {
     const ROUNDS: u32 = 100;
     let (sender, arrivals) = mpsc::channel();
     thread::spawn(move || {
@@ -94,4 +94,5 @@ pub fn event_latency(
     let mut times: Vec<_> = (0..ROUNDS).map(round).collect();
     let [p50, p99] = [50, 99].map(|percent| percentile(&mut times, percent));
     row(what, &format!("p99 {p99:.1} ms"), target, &format!("p50 {p50:.1} ms"));
+    p99
 }

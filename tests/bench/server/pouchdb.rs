@@ -10,7 +10,7 @@ use testkit::until;
 use crate::client::{DRAFT, new_id};
 use crate::connection::Connection;
 use crate::measure::{event_latency, percentile, row, throughput, timed};
-use crate::{LOADS, PAGE, PATIENCE, POSTS_PER_PUSH, PULLS, SHORT_PAUSE, load_name};
+use crate::{GOAL, PAGE, PATIENCE, PULLS, Rows, SHORT_PAUSE, load_name};
 
 fn push(connection: &mut Connection, database: &str, posts: usize) {
     let docs: Vec<_> = (0..posts).map(|_| format!(r#"{{"_id":"{}","draft":{}}}"#, new_id(), *DRAFT)).collect();
@@ -19,10 +19,12 @@ fn push(connection: &mut Connection, database: &str, posts: usize) {
     assert_eq!(reply.matches(r#""ok":true"#).count(), posts, "{reply}");
 }
 
-pub fn measure() {
+/// Returns the rate of the [`GOAL`].
+pub fn measure(rows: Rows) -> Option<f64> {
     let installed = std::env::var_os("SENDOFF_COUNTERPARTS").map(PathBuf::from);
     let Some(installed) = installed.filter(|folder| folder.join("pouchdb").is_dir()) else {
-        return println!("\nexpress-pouchdb: not measured; `cargo xtask bench --server` installs it");
+        println!("\nexpress-pouchdb: not measured; `cargo xtask bench --server` installs it");
+        return None;
     };
     let folder = tempfile::tempdir().unwrap();
     let mut node = Command::new(installed.join("bin/node"));
@@ -40,15 +42,21 @@ pub fn measure() {
 
     println!("\nexpress-pouchdb, which has no authentication, rules, encryption or fdatasync");
     row("idle memory", &format!("{:.1} MB", server.memory_kb() as f64 / 1024.0), "", "");
-    for load @ (organisations, clients) in LOADS {
+    let mut goal = None;
+    for &load in rows.loads() {
+        let (organisations, clients) = load;
         let databases: Vec<_> = (0..organisations).map(|_| create()).collect();
-        for posts in POSTS_PER_PUSH {
+        for &posts in rows.posts_per_push() {
             let clients = databases.iter().cycle().take(clients).map(|database| (connect(), database)).collect();
             let (requests, note) = throughput(clients, |(connection, database): &mut (Connection, &String)| {
                 push(connection, database, posts)
             });
             row(&load_name(load, posts), &format!("{:.0}/s", requests * posts as f64), "", &note);
+            goal = goal.or(((load, posts) == GOAL).then_some(requests));
         }
+    }
+    if rows == Rows::Goals {
+        return goal;
     }
 
     let (database, mut stream, mut client) = (create(), connect(), connect());
@@ -71,4 +79,5 @@ pub fn measure() {
     };
     let median = percentile(&mut (0..PULLS).map(round).collect::<Vec<_>>(), 50);
     row(&format!("pulling {PAGE} new rows out of {}", PULLS * PAGE), &format!("{median:.1} ms"), "", "");
+    goal
 }
