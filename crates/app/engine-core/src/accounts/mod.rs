@@ -21,7 +21,6 @@ use crate::errors::{self, storage};
 use crate::publisher::remote_scheduling::{scheduler_of, withdraw_all};
 use crate::sessions::NoSession;
 
-const JOBS_COUNTED: u64 = 10_000;
 /// Characters of the name of an account by hand.
 const HANDLE_MAX: usize = 100;
 /// Bytes of the address of its profile.
@@ -43,8 +42,8 @@ impl Call {
     }
 
     async fn view(&self, account: Account) -> Result<AccountView, ApiError> {
-        let open = self.engine.store.open_jobs(JOBS_COUNTED).await.map_err(|error| storage(&error))?;
-        let waiting = open.iter().filter(|job| job.account == account.id).count();
+        let open = self.engine.store.open_jobs_by_account().await.map_err(|error| storage(&error))?;
+        let waiting = open.get(&account.id).copied().unwrap_or(0);
         let published_by = self.holders().await?.of(&account);
         let refusal = self.engine.refusals().await?.of(&account);
         let scheduler = scheduler_of(&self.engine, &account).map(str::to_owned);
@@ -52,7 +51,7 @@ impl Call {
             plugin_problem: self.plugin_problem(&account, &published_by).await,
             account,
             scheduler,
-            waiting: u32::try_from(waiting).unwrap_or(u32::MAX),
+            waiting,
             published_by,
             refusal,
         })
@@ -96,15 +95,14 @@ impl Call {
 #[handler]
 async fn list_accounts(call: &Call, _: ListAccounts) -> Result<Vec<AccountView>, ApiError> {
     let store = &call.engine.store;
-    let open = store.open_jobs(JOBS_COUNTED).await.map_err(|error| storage(&error))?;
+    let open = store.open_jobs_by_account().await.map_err(|error| storage(&error))?;
     let accounts = store.accounts().await.map_err(|error| storage(&error))?;
-    let waiting = |id| open.iter().filter(|job| job.account == id).count();
     let holders = call.holders().await?;
     let refusals = call.engine.refusals().await?;
     let view = |account: Account| AccountView {
         plugin_problem: None,
         refusal: refusals.of(&account),
-        waiting: u32::try_from(waiting(account.id)).unwrap_or(u32::MAX),
+        waiting: open.get(&account.id).copied().unwrap_or(0),
         published_by: holders.of(&account),
         scheduler: scheduler_of(&call.engine, &account).map(str::to_owned),
         account,

@@ -1,4 +1,4 @@
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use domain::id::{AccountId, JobId, PersonId, PostId};
 use domain::job::{Job, JobState};
@@ -9,7 +9,7 @@ use sea_orm::{Condition, ExprTrait, QueryOrder, QuerySelect, Set};
 
 use crate::error::StoreError;
 use crate::store::Store;
-use crate::table::{from_json, to_json};
+use crate::table::{from_json, parsed, to_json};
 use crate::time::micros;
 
 const TABLE: &str = "job";
@@ -227,6 +227,20 @@ impl Store {
         self.jobs(open_by_due(limit)).await
     }
 
+    /// How many of the [`Store::open_jobs`] each account has.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    #[boxed::boxed]
+    pub async fn open_jobs_by_account(&self) -> Result<BTreeMap<AccountId, u32>, StoreError> {
+        let sql = "SELECT account, count(*) FROM job INDEXED BY job_open_by_wake WHERE wake_at IS NOT NULL GROUP BY 1";
+        let mut counts = BTreeMap::new();
+        for row in self.bulk_query(sql, Vec::new()).await? {
+            counts.insert(parsed(TABLE, "", &row.get::<String>(0)?)?, row.get(1)?);
+        }
+        Ok(counts)
+    }
+
     /// Deliveries to these accounts, or to all, that must be looked at by `until`, the most urgent first.
     ///
     /// # Errors
@@ -371,6 +385,8 @@ mod tests {
         open.sort_by_key(|job| job.due_at);
         assert_eq!(store.open_jobs(100).await.unwrap(), open);
         assert_eq!(store.open_jobs(2).await.unwrap(), &open[..2]);
+        let counted = BTreeMap::from([(account_id(1), u32::try_from(open.len()).unwrap())]);
+        assert_eq!(store.open_jobs_by_account().await.unwrap(), counted);
         let urgent = store.jobs_to_look_at(None, second(97), 100).await.unwrap();
         assert!(urgent.iter().map(|job| job.due_at).eq([second(96), second(97)].into_iter().take(urgent.len())));
         assert_eq!(store.jobs_in_state(JobState::Unsure).await.unwrap().len(), 1);

@@ -51,10 +51,10 @@ impl PostFilter {
 
     /// The index for a page. The order's own index would be read to its end for a status that few posts have.
     fn index(&self, order: Order) -> &'static str {
-        let is_in_order = order == Order::Changed && self.statuses.len() == 1;
+        let is_in_order = order == Order::Changed && self.statuses.len() == 1 && self.is_by_status();
         let common = [PostStatus::Draft, PostStatus::Scheduled, PostStatus::Published];
-        let are_few = !self.statuses.iter().any(|status| common.contains(status));
-        if self.is_by_status() && (is_in_order || are_few) { BY_STATUS } else { order.index() }
+        let are_few = !self.statuses.is_empty() && !self.statuses.iter().any(|status| common.contains(status));
+        if is_in_order || (are_few && self.owner.is_none()) { BY_STATUS } else { order.index() }
     }
 }
 
