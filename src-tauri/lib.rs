@@ -52,6 +52,7 @@ pub fn run(arguments: impl IntoIterator<Item = String>) -> ExitCode {
         }
     };
     adapters::protect_process();
+    adapters::memory::limit_free_heap();
     match adapters::place(parsed.profile.as_deref()).map_err(Into::into).and_then(|place| start::start(parsed, place)) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {

@@ -4,6 +4,19 @@
 #[path = "linux/memory.rs"]
 mod linux;
 
+/// Makes glibc return the free end of each thread's heap, which [`trim_heap`] leaves alone. Call it when the program starts.
+///
+/// By default, one large allocation raises the limit for that to as much as 64 MB for every heap.
+pub fn limit_free_heap() {
+    #[cfg(all(target_os = "linux", target_env = "gnu"))]
+    #[expect(unsafe_code, reason = "the standard library has no such call")]
+    // SAFETY: both settings take any size
+    unsafe {
+        libc::mallopt(libc::M_MMAP_THRESHOLD, 512 << 10);
+        libc::mallopt(libc::M_TRIM_THRESHOLD, 1 << 20);
+    }
+}
+
 /// Returns freed memory to the system. glibc keeps it otherwise.
 pub fn trim_heap() {
     #[cfg(all(target_os = "linux", target_env = "gnu"))]
