@@ -71,6 +71,7 @@ mod plans;
 mod platforms;
 mod queues;
 mod remote_scheduling;
+mod renders;
 mod reports;
 mod reposts;
 mod sample;

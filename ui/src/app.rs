@@ -27,6 +27,7 @@ const TICK_MS: u32 = 20_000;
 pub fn App() -> Html {
     use_effect_with((), |()| {
         platform::keep_links_inside();
+        platform::expose_render_count();
         if !is_in_browser() {
             platform::limit_context_menu();
         }

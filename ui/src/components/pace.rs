@@ -1,7 +1,7 @@
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-use crate::{backend, platform};
+use crate::platform;
 
 /// The value, which changes at most every `every_ms`: at once if it stood still before, and always to its last. What is asked for
 /// letter by letter is asked for at the first letter and not only when the typing is over.
@@ -40,29 +40,6 @@ pub fn use_held<T: Clone + 'static>(value: T, waits: bool, most_ms: u32) -> T {
     if !waits || *is_late {
         shown.replace(value);
     }
-    shown.borrow().clone()
-}
-
-/// The value, a frame late while somebody types: what only repeats a text is painted after the letter itself, and does not hold it up.
-#[hook]
-pub fn use_behind_letters<T: PartialEq + Clone + 'static>(value: &T) -> T {
-    const FRAME_MS: u32 = 16;
-    let shown = use_mut_ref(|| value.clone());
-    if !backend::is_typing() {
-        shown.replace(value.clone());
-    }
-    let (late, redraw) = (shown.clone(), use_force_update());
-    use_effect_with(value.clone(), move |value| {
-        let value = value.clone();
-        let is_behind = *late.borrow() != value;
-        let timer = is_behind.then(|| {
-            Timeout::new(FRAME_MS, move || {
-                late.replace(value);
-                redraw.force_update();
-            })
-        });
-        move || drop(timer)
-    });
     shown.borrow().clone()
 }
 

@@ -22,6 +22,8 @@ struct Cache {
     /// With the version of the post that it was fetched for.
     known: BTreeMap<PostId, (u32, Option<AttrValue>)>,
     wanted: Vec<(PostId, u32, UseForceUpdateHandle)>,
+    /// Those that were asked for in vain.
+    missing: BTreeMap<PostId, UseForceUpdateHandle>,
     is_fetching: bool,
 }
 
@@ -48,11 +50,21 @@ pub fn thumbnail_of(post: PostId, version: u32, redraw: &UseForceUpdateHandle) -
     })
 }
 
+/// Renders the posts again whose thumbnails didn't come, so that they ask once more.
+pub fn retry_thumbnails() {
+    for redraw in CACHE.with_borrow_mut(|cache| std::mem::take(&mut cache.missing)).into_values() {
+        redraw.force_update();
+    }
+}
+
 async fn fetch() {
     TimeoutFuture::new(GATHER_MS).await;
     CACHE.with_borrow_mut(|cache| {
         if cache.known.len() > KEPT_MAX {
             cache.known.clear();
+        }
+        if cache.missing.len() > KEPT_MAX {
+            cache.missing.clear();
         }
     });
     loop {
@@ -66,6 +78,9 @@ async fn fetch() {
         }
         // after a failure the rows stay without pictures, and ask again when they are next drawn
         let Ok(reply) = call(GetThumbnails { posts: batch.iter().map(|(post, ..)| *post).collect() }).await else {
+            CACHE.with_borrow_mut(|cache| {
+                cache.missing.extend(batch.into_iter().map(|(post, _, redraw)| (post, redraw)))
+            });
             continue;
         };
         let images: Vec<AttrValue> = reply.images.into_iter().map(|image| AttrValue::Rc(image.into())).collect();
@@ -74,7 +89,10 @@ async fn fetch() {
             for (post, version, redraw) in batch {
                 let image = match reply.posts.get(&post) {
                     // the file may still come from the team server
-                    Some(None) => continue,
+                    Some(None) => {
+                        cache.missing.insert(post, redraw);
+                        continue;
+                    }
                     Some(Some(index)) => images.get(*index).cloned(),
                     None => None,
                 };

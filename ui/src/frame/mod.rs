@@ -18,6 +18,7 @@ pub mod persona;
 mod persona_switcher;
 mod quit;
 mod related_posts;
+pub mod retained;
 mod routes;
 mod shell;
 mod shortcuts;

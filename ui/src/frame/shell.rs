@@ -247,6 +247,7 @@ fn Frame(props: &FrameProps) -> Html {
                 <main class="main" id="screen" tabindex="-1"><crate::components::RemoteWarnings /><Routes /></main>
                 <Later wanted={chat.is_open} part={Part::Ask(chat.is_open, chat.close)} />
             </div>
+            <super::retained::RetainedHost />
             <DraftsCommand />
             <Palette open={palette.is_open} onclose={palette.close} offers={props.offers.clone()} />
             <Later wanted=false part={Part::PlanWeekCommand} />

@@ -118,6 +118,12 @@ pub fn mark(name: &str) {
     }
 }
 
+/// Lets tests count renders, which depend on no machine: `renderCount()` in the page.
+pub fn expose_render_count() {
+    let count = wasm_bindgen::closure::Closure::<dyn Fn() -> u32>::new(yew::virtual_dom::render_count);
+    js_sys::Reflect::set(&js_sys::global(), &"renderCount".into(), &count.into_js_value()).ok();
+}
+
 pub fn show_language(code: &str) {
     if let Some(root) = document().and_then(|document| document.document_element()) {
         root.set_attribute("lang", code).ok();

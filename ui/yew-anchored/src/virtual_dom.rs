@@ -1,7 +1,7 @@
 //! Mounts every function component through one component type, so Yew's scopes and lifecycle are compiled once.
 
 use std::any::{Any, TypeId};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::marker::PhantomData;
 use std::rc::Rc;
@@ -71,8 +71,18 @@ impl PartialEq for Props {
     }
 }
 
+thread_local! {
+    static RENDERS: Cell<u32> = const { Cell::new(0) };
+}
+
+/// How often a function component has been rendered so far.
+pub fn render_count() -> u32 {
+    RENDERS.get()
+}
+
 #[component]
 fn Erased(props: &Props) -> HtmlResult {
+    RENDERS.set(RENDERS.get().wrapping_add(1));
     use_render(&*props.component)
 }
 

@@ -26,8 +26,18 @@ pub struct EventProps {
     /// Without a thumbnail: where a day is narrow, the title tells most.
     #[prop_or_default]
     pub narrow: bool,
+    /// Marked with a stripe in the persona's colour.
+    #[prop_or_default]
+    pub owner: Option<Rc<Owner>>,
     #[prop_or_default]
     pub children: Html,
+}
+
+/// The persona of a post.
+#[derive(PartialEq, Eq)]
+pub struct Owner {
+    pub name: String,
+    pub class: String,
 }
 
 /// A post on its day. It can be dragged to another day while it waits.
@@ -47,9 +57,9 @@ pub fn Event(props: &EventProps) -> Html {
     let is_tight = props.narrow || image.is_some() && props.lines == 2;
     let icons = if is_tight { logos_up_to(&line.networks, 2) } else { logos(&line.networks) };
     let touch = move || {
-        if touched.borrow_mut().post.replace(post).is_none() {
-            redraw.force_update();
-        }
+        touched.borrow_mut().post = Some(post);
+        // the tooltip says how long it is until then
+        redraw.force_update();
     };
     let onfocusin = {
         let (touch, select) = (touch.clone(), acts.selects(props.place));
@@ -74,22 +84,24 @@ pub fn Event(props: &EventProps) -> Html {
         true => (Icon::Sparkle, t.week_plan.planned()),
         false => (sign(line.status), t.status_for(line.status, acts.in_team)),
     };
+    let owner = props.owner.as_deref();
+    let whose = owner.map(|owner| format!(", {}", owner.name)).unwrap_or_default();
     html! {
         <a
             {key}
             id={element_id(post)}
             href={format!("#{}", Route::Post { post }.to_path())}
-            class={classes!("ev", line.status.wire(), planned.then_some("planned"), selected.then_some("selected"), picked.then_some("picked"), is_tall.then_some("tall"), (props.lines > 2).then_some("wraps"), image.is_some().then_some("pictured"))}
+            class={classes!("ev", line.status.wire(), planned.then_some("planned"), selected.then_some("selected"), picked.then_some("picked"), is_tall.then_some("tall"), (props.lines > 2).then_some("wraps"), image.is_some().then_some("pictured"), owner.map(|_| "owned"), owner.map(|owner| owner.class.clone()))}
             {tabindex}
             aria-current={selected.then_some("true")}
-            title={is_touched.then(|| in_full(line, &clock, acts.in_team)).flatten()}
+            title={is_touched.then(|| in_full(line, &acts.clock.emit(()), acts.in_team, &whose)).flatten()}
             draggable={if line.status.is_ahead() || planned { "true" } else { "false" }}
             onmouseover={move |_| touch()}
             {onfocusin}
             {onclick}
             {ondragstart}
         >
-            <svg class="glyph" viewBox="0 0 24 24" role="img" aria-label={format!("{status}, {}", networks(&line.networks))}><path d={icon.path()} /></svg>
+            <svg class="glyph" viewBox="0 0 24 24" role="img" aria-label={format!("{status}, {}{whose}", networks(&line.networks))}><path d={icon.path()} /></svg>
             <time>{ line.due_at.map(|due| clock.time(due)).unwrap_or_default() }</time>
             if is_tall {
                 <span class="ev-nets logos" aria-hidden="true" data-logos={icons}>if line.merged { <span class="merged-mark"><Glyph icon={Icon::Warning} /></span> }if line.repeats { <Glyph icon={Icon::Repeat} /> }</span>
@@ -128,7 +140,7 @@ impl Touched {
 }
 
 /// Two zones and a sentence: worked out for the one that is looked at, not for a hundred at once.
-fn in_full(line: &PostLine, clock: &Clock, in_team: bool) -> Option<String> {
+fn in_full(line: &PostLine, clock: &Clock, in_team: bool, whose: &str) -> Option<String> {
     let (t, due) = (clock.texts, line.due_at?);
     let theirs = line.zone.as_ref().and_then(|zone| clock.elsewhere(due, zone));
     let theirs = theirs.map(|theirs| format!(" · {theirs}")).unwrap_or_default();
@@ -137,5 +149,5 @@ fn in_full(line: &PostLine, clock: &Clock, in_team: bool) -> Option<String> {
     let merged = if line.merged { format!("\n{}", t.compose.merged_mark()) } else { String::new() };
     let waits = if line.waits_for.is_empty() { String::new() } else { format!("\n{}", waits_for(line, t)) };
     let networks = networks(&line.networks);
-    Some(format!("{}\n{full}, {relative}{theirs} · {status}\n{networks}{waits}{merged}{hint}", line.title))
+    Some(format!("{}\n{full}, {relative}{theirs} · {status}\n{networks}{whose}{waits}{merged}{hint}", line.title))
 }

@@ -31,7 +31,7 @@ pub fn in_dialog(post: PostId) -> String {
 }
 
 /// Keeps the focus: it goes with the selection when keys move that, and comes back when what had it is drawn no more.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, Default, PartialEq)]
 pub struct KeptFocus {
     /// Shared, as `wanted` is: what was drawn for an older selection may settle after a newer one was made.
     current: Rc<Cell<Option<PostId>>>,
@@ -39,21 +39,27 @@ pub struct KeptFocus {
     wanted: Rc<Cell<bool>>,
 }
 
+thread_local! {
+    /// The same for every visit, because the month's days outlast the screen.
+    static KEPT: KeptFocus = KeptFocus::default();
+}
+
 /// `turn` counts the moves of the selection by keys; `current` is the selected post if it is among those that are shown, and
 /// `is_shown` whether that is known.
 #[hook]
 pub fn use_kept_focus(turn: u32, current: Option<PostId>, is_shown: bool) -> KeptFocus {
-    let wanted = use_memo((), |()| Cell::new(false));
-    let last = use_memo((), |()| Cell::new(turn));
-    let shared = use_memo((), |()| Cell::new(current));
-    shared.set(current);
+    let kept = KEPT.with(KeptFocus::clone);
+    let last = use_memo((), |()| {
+        kept.let_go();
+        Cell::new(turn)
+    });
+    kept.current.set(current);
     if last.replace(turn) != turn {
-        wanted.set(true);
+        kept.wanted.set(true);
     }
     if is_shown && current.is_none() {
-        wanted.set(false);
+        kept.wanted.set(false);
     }
-    let kept = KeptFocus { current: shared, wanted };
     {
         let kept = kept.clone();
         use_effect(move || kept.settle());

@@ -1,5 +1,6 @@
 //! What the views need to draw and to act. It comes in parts, so that a day or a post is drawn anew only for what concerns it.
 
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -14,6 +15,7 @@ use yew::prelude::*;
 use super::entries::Pressed;
 use super::focus::KeptFocus;
 use super::ideas::IdeaAction;
+use crate::frame::context::Clock;
 use crate::route::Route;
 use crate::screens::compose::Wish;
 use crate::state::calendar::CalendarState;
@@ -75,7 +77,7 @@ impl Marks {
     }
 }
 
-/// What can be done in a view. It stays the same from drawing to drawing.
+/// What can be done in a view.
 #[derive(PartialEq)]
 pub struct Acts {
     pub dispatch: UseReducerDispatcher<CalendarState>,
@@ -95,10 +97,58 @@ pub struct Acts {
     pub in_team: bool,
     pub go: Callback<Route>,
     pub focus: KeptFocus,
+    /// The time now, for what isn't rendered again when the clock ticks.
+    pub clock: Callback<(), Clock>,
+}
+
+type Newest = Rc<RefCell<Acts>>;
+
+thread_local! {
+    /// The stable callbacks that the views have, and the newest ones, which they forward to.
+    static ACTS: RefCell<Option<(Rc<Acts>, Newest)>> = const { RefCell::new(None) };
 }
 
 impl Acts {
+    /// Callbacks that do what these do, and stay the same across renders and visits, so that no day is rendered again for them.
+    pub fn stable(self) -> Rc<Self> {
+        let kept = ACTS.with_borrow(Clone::clone);
+        if let Some((stable, newest)) = kept
+            && stable.dispatch == self.dispatch
+            && stable.in_team == self.in_team
+        {
+            newest.replace(self);
+            return stable;
+        }
+        let (dispatch, in_team, focus) = (self.dispatch.clone(), self.in_team, self.focus.clone());
+        let newest = Rc::new(RefCell::new(self));
+        let stable = Rc::new(Self {
+            dispatch,
+            pick: forward(&newest, |acts| &acts.pick),
+            pressed: forward(&newest, |acts| &acts.pressed),
+            dropped: forward(&newest, |acts| &acts.dropped),
+            write_at: forward(&newest, |acts| &acts.write_at),
+            start: forward(&newest, |acts| &acts.start),
+            open: forward(&newest, |acts| &acts.open),
+            idea: forward(&newest, |acts| &acts.idea),
+            open_day: forward(&newest, |acts| &acts.open_day),
+            in_team,
+            go: forward(&newest, |acts| &acts.go),
+            focus,
+            clock: forward(&newest, |acts| &acts.clock),
+        });
+        ACTS.set(Some((stable.clone(), newest)));
+        stable
+    }
+
     pub fn selects(&self, place: Place) -> Callback<FocusEvent> {
         self.focus.selects(place, &self.dispatch)
     }
+}
+
+fn forward<In: 'static, Out: 'static>(newest: &Newest, field: fn(&Acts) -> &Callback<In, Out>) -> Callback<In, Out> {
+    let newest = newest.clone();
+    Callback::from(move |input: In| {
+        let callback = field(&newest.borrow()).clone();
+        callback.emit(input)
+    })
 }

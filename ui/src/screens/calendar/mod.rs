@@ -96,7 +96,6 @@ pub fn CalendarScreen() -> Html {
     let (t, clock, toaster) = use_frame();
     let state = use_calendar();
     let go = use_go();
-    let go = use_steady(go);
     let today = clock.today();
     let open_day = use_state_eq(|| None::<Date>);
     let legend = use_state_eq(|| false);
@@ -170,7 +169,7 @@ pub fn CalendarScreen() -> Html {
     let move_one = move_post(&toaster, &clock, &state, pending.clone());
     let move_to = use_steady(many.or_one(&clock, &move_one));
     let retime = use_retiming(&state, &many);
-    let write_at = use_steady(timing::write_at(&clock, &state.filter, &panel.start));
+    let write_at = timing::write_at(&clock, &state.filter, &panel.start);
     let onpick = use_steady({
         let (state, order) = (state.dispatcher(), order.clone());
         Callback::from(move |(post, shift): (PostId, bool)| {
@@ -290,7 +289,7 @@ pub fn CalendarScreen() -> Html {
         commands.push(Bound { cmd: Cmd::Own(&texts::UNSCHEDULED), run: toggle_unscheduled.clone(), title: None });
     }
 
-    let acts = Rc::new(Acts {
+    let acts = Acts {
         dispatch: state.dispatcher(),
         pick: onpick.clone(),
         pressed,
@@ -310,7 +309,12 @@ pub fn CalendarScreen() -> Html {
         in_team,
         go,
         focus: focus.clone(),
-    });
+        clock: {
+            let clock = clock.clone();
+            Callback::from(move |()| clock.clone())
+        },
+    }
+    .stable();
     let find_posts = {
         let (many, calendar, listed) = (many.clone(), calendar.data.clone(), unscheduled.drafts.clone());
         let (drafts, toaster, state) = (drafts.lines.clone(), toaster.clone(), state.dispatcher());
@@ -395,7 +399,7 @@ pub fn CalendarScreen() -> Html {
             let (day, ideas) = (state.day(today), shown_ideas.clone());
             let grid = Grid { calendar: data, marks, day, today, ideas, pending: pending_at, acts: acts.clone() };
             match state.view {
-                View::Month => html! { <Month {grid} /> },
+                View::Month => html! { <Month {grid} personas={personas.clone()} /> },
                 View::Week => html! { <Week {grid} personas={personas.clone()} /> },
                 View::List | View::Drafts => html! { <List {grid} personas={personas.clone()} sight={state.sight} /> },
             }
@@ -436,10 +440,10 @@ pub fn CalendarScreen() -> Html {
             if let Some(post) = *deleting { <DeleteDialog {post} onclose={delete.reform(|_: bool| None)} /> }
             if let Some(post) = *reposting { <RepostDialog {post} onclose={repost.reform(|()| None)} /> }
             <TrashDialog open={*trash} onclose={show_trash.reform(|()| false)} />
-            <MoveDialog open={moving.is_some()} many={moving.clone().unwrap_or(many)} onclose={close_bulk.clone()} />
+            if let Some(many) = moving { <MoveDialog open=true {many} onclose={close_bulk.clone()} /> }
             if let Some((kind, many)) = (*bulk).clone().filter(|(kind, _)| *kind != Bulk::Move) { <BulkDialog {kind} {many} onclose={close_bulk} /> }
             if *series { <SeriesDialog open=true onclose={let series = series.setter(); Callback::from(move |()| series.set(false))} /> }
-            <EntryForm {owners} start={(*writing).clone()} onclose={let writing = writing.setter(); Callback::from(move |()| writing.set(None))} />
+            if writing.is_some() { <EntryForm {owners} start={(*writing).clone()} onclose={let writing = writing.setter(); Callback::from(move |()| writing.set(None))} /> }
             if let Some(start) = (*campaign).clone() { <CampaignForm {start} onclose={edit_campaign.reform(|()| None)} /> }
             if *legend { <Legend open=true onclose={set_legend(false)} /> }
         </>

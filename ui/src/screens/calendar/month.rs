@@ -1,11 +1,14 @@
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use contract::calendar::{Calendar, CalendarDay};
 use contract::ideas::DatedIdea;
+use contract::personas::PersonaView;
+use contract::program::Settings;
 use domain::document::Typed;
 use domain::document::campaign::Campaign;
 use domain::entry::Entry;
+use domain::id::PersonaId;
 use domain::post::PostStatus;
 use jiff::civil::Date;
 use ui_state::screens::calendar::month::{EVENT, count, room, share, space};
@@ -15,14 +18,16 @@ use super::campaigns::{lanes, segment};
 use super::drag::{on_drop, use_hover};
 use super::empty::EmptyNote;
 use super::entries::{Strip, add_entry};
-use super::event::Event;
+use super::event::{Event, Owner};
 use super::external::External;
 use super::free::{Free, slot_key};
 use super::grid::{Acts, Grid, Marks};
 use super::ideas::chip;
 use super::timing::time_on;
-use crate::components::{use_overflow, use_rem, use_size, use_steady};
-use crate::frame::context::use_clock;
+use crate::components::{retry_thumbnails, use_overflow, use_rem, use_size};
+use crate::frame::context::{Clock, use_clock, use_program};
+use crate::frame::persona::use_persona;
+use crate::frame::retained::Retained;
 use crate::i18n::use_texts;
 use crate::platform;
 use crate::state::current::{Place, Seen, seen};
@@ -45,17 +50,14 @@ thread_local! {
 #[derive(Properties, PartialEq)]
 pub struct MonthProps {
     pub grid: Grid,
+    pub personas: Option<Rc<Vec<PersonaView>>>,
 }
 
 /// A month in weeks. As many posts as fit; the rest opens, and comes into sight when keys go there.
 #[component]
 pub fn Month(props: &MonthProps) -> Html {
-    let (t, clock) = (use_texts(), use_clock());
+    let (t, clock, program) = (use_texts(), use_clock(), use_program());
     let grid = &props.grid;
-    let start = {
-        let (write_at, clock) = (grid.acts.write_at.clone(), clock.clone());
-        use_steady(Callback::from(move |day| time_on(day, &clock).into_iter().for_each(|at| write_at.emit(at))))
-    };
     let node = use_node_ref();
     let measured = use_size(&node);
     if measured.1 > 0.0 {
@@ -64,7 +66,6 @@ pub fn Month(props: &MonthProps) -> Html {
     let (width, height) = SIZE.get();
     let rem = use_rem();
     let scrolls = use_overflow(&node);
-    let (over, hover) = use_hover();
     {
         let focus = grid.acts.focus.clone();
         use_effect(move || focus.settle());
@@ -77,12 +78,22 @@ pub fn Month(props: &MonthProps) -> Html {
             month.and_then(|month| month.query_selector(".day.now").ok()?).iter().for_each(platform::scroll_near);
         });
     }
-    let days_shown = &grid.calendar.days;
-    let weeks = days_shown.len().div_ceil(7).max(1);
-    let space = space(height / rem, weeks);
-    let month = grid.day.month();
+    use_effect_with(clock.now, |_| retry_thumbnails());
+    let chosen = use_persona();
+    let owners = use_memo((props.personas.clone(), chosen), |(personas, chosen)| {
+        let several = personas.iter().filter(|all| chosen.is_none() && all.len() > 1).flat_map(|all| all.iter());
+        let owner = |view: &PersonaView| {
+            let (name, class) = (view.persona.text.name.clone(), format!("persona-{}", view.persona.text.color.wire()));
+            (view.persona.id, Rc::new(Owner { name, class }))
+        };
+        several.map(owner).collect::<Owners>()
+    });
+    let room = Room {
+        space: space(height / rem, grid.calendar.days.len().div_ceil(7).max(1)),
+        narrow: width <= NARROW * rem,
+        cramped: width <= CRAMPED * rem,
+    };
     let first = week_start(grid.today);
-    let pending = grid.pending.map(|at| clock.local(at).date());
     html! {
         <div class={classes!("month", scrolls.then_some("scrolls"))} ref={node} role="group" aria-label={t.time.month_title(grid.day)}>
             <div class="month-names" aria-hidden="true">
@@ -90,7 +101,62 @@ pub fn Month(props: &MonthProps) -> Html {
                     <span key={day.weekday().to_monday_zero_offset()}>{ t.time.weekday_short(day) }</span>
                 }) }
             </div>
-            { for days_shown.chunks(7).enumerate().map(|(week, days)| html! {
+            // the very first month is measured empty, so that its days are rendered once
+            if height > 0.0 {
+                <Retained>
+                    <ContextProvider<Clock> context={daily(&clock, &program.settings)}>
+                        <Weeks grid={grid.clone()} {owners} {room} />
+                    </ContextProvider<Clock>>
+                </Retained>
+            }
+            <EmptyNote grid={grid.clone()} />
+        </div>
+    }
+}
+
+/// A clock that doesn't tick. It changes with the date, the zone, the language and the settings, which hold the formats.
+fn daily(clock: &Clock, settings: &Settings) -> Clock {
+    thread_local! {
+        static LAST: RefCell<Option<(Clock, Settings)>> = const { RefCell::new(None) };
+    }
+    let is_current = |(last, then): &(Clock, Settings)| {
+        last.today() == clock.today() && Clock { now: clock.now, ..last.clone() } == *clock && then == settings
+    };
+    LAST.with_borrow_mut(|last| {
+        last.take_if(|last| !is_current(last));
+        last.get_or_insert_with(|| (clock.clone(), settings.clone())).0.clone()
+    })
+}
+
+/// Empty unless several personas are shown.
+type Owners = Vec<(PersonaId, Rc<Owner>)>;
+
+/// What each day has room for.
+#[derive(Clone, Copy, PartialEq)]
+struct Room {
+    /// In `rem`.
+    space: f64,
+    narrow: bool,
+    cramped: bool,
+}
+
+#[derive(Properties, PartialEq)]
+struct WeeksProps {
+    grid: Grid,
+    owners: Rc<Owners>,
+    room: Room,
+}
+
+/// It stays mounted between visits, so every prop must compare equal while the month looks the same.
+#[component]
+fn Weeks(WeeksProps { grid, owners, room }: &WeeksProps) -> Html {
+    let clock = use_clock();
+    let (over, hover) = use_hover();
+    let month = grid.day.month();
+    let pending = grid.pending.map(|at| clock.local(at).date());
+    html! {
+        <>
+            { for grid.calendar.days.chunks(7).enumerate().map(|(week, days)| html! {
                 <div class="month-week" key={week}>
                     { for days.iter().enumerate().map(|(weekday, day)| html! {
                         <DayCell
@@ -99,12 +165,10 @@ pub fn Month(props: &MonthProps) -> Html {
                             marks={grid.marks.among(&day.lines)}
                             acts={grid.acts.clone()}
                             ideas={grid.ideas_on(day.day)}
+                            owners={owners.clone()}
                             pending={pending == Some(day.day)}
-                            start={start.clone()}
                             today={grid.today}
-                            {space}
-                            narrow={width <= NARROW * rem}
-                            cramped={width <= CRAMPED * rem}
+                            room={*room}
                             outside={day.day.month() != month}
                             over={over == Some(day.day)}
                             hover={hover.clone()}
@@ -112,8 +176,7 @@ pub fn Month(props: &MonthProps) -> Html {
                     }) }
                 </div>
             }) }
-            <EmptyNote grid={grid.clone()} />
-        </div>
+        </>
     }
 }
 
@@ -152,15 +215,11 @@ struct DayCellProps {
     marks: Marks,
     acts: Rc<Acts>,
     ideas: Vec<DatedIdea>,
+    owners: Rc<Owners>,
     /// The post in the panel is for this day.
     pending: bool,
-    /// Starts a post on a day.
-    start: Callback<Date>,
     today: Date,
-    /// In `rem`.
-    space: f64,
-    narrow: bool,
-    cramped: bool,
+    room: Room,
     outside: bool,
     /// A post is dragged above it.
     over: bool,
@@ -169,7 +228,8 @@ struct DayCellProps {
 
 #[component]
 fn DayCell(props: &DayCellProps) -> Html {
-    let t = use_texts();
+    // from the clock, which also changes with the date format
+    let t = use_clock().texts;
     let before = use_mut_ref(|| 0);
     let acts = &props.acts;
     let Some(content) = props.of.content() else { return Html::default() };
@@ -180,7 +240,7 @@ fn DayCell(props: &DayCellProps) -> Html {
     let strips = entries.len().min(STRIPS_MAX - bars);
     let ideas = props.ideas.len().min(STRIPS_MAX - bars - strips);
     let beside = entries.len() - strips + props.ideas.len() - ideas + lanes.iter().skip(bars).flatten().count();
-    let space = props.space - count(bars) * EVENT - count(strips + ideas) * STRIP;
+    let space = props.room.space - count(bars) * EVENT - count(strips + ideas) * STRIP;
     let room = room(space);
     let current = props.marks.selected.and_then(|post| lines.iter().position(|line| line.post == post));
     let Seen { skipped, shown } = seen(content.post_count() + beside, room, current, *before.borrow());
@@ -195,7 +255,8 @@ fn DayCell(props: &DayCellProps) -> Html {
     // keyed by position, so that an element is handed on to the next month's post
     let own = lines.iter().copied().skip(skipped).take(shown).enumerate().map(|(key, line)| {
         let (place, mark) = (Place { post: line.post, day: Some(day) }, props.marks.of(line.post));
-        let row = html! { <Event {key} line={line.clone()} {place} {mark} acts={acts.clone()} lines={lines_each} narrow={props.cramped} /> };
+        let owner = props.owners.iter().find(|(id, _)| Some(*id) == line.persona).map(|(_, owner)| owner.clone());
+        let row = html! { <Event {key} line={line.clone()} {place} {mark} acts={acts.clone()} lines={lines_each} narrow={props.room.cramped} {owner} /> };
         (urgency(line.status), line.due_at, row)
     });
     let usual = urgency(PostStatus::Published);
@@ -216,13 +277,13 @@ fn DayCell(props: &DayCellProps) -> Html {
     };
     let key =
         || Cmd::CalendarDay.keys().iter().flat_map(|chord| caps(chord, false, t.frame.keys())).collect::<String>();
-    let start = props.start.clone();
+    let (write_at, clock) = (acts.write_at.clone(), acts.clock.clone());
     let onclick = move |event: MouseEvent| {
         if event
             .target_dyn_into::<Element>()
             .is_some_and(|target| target.matches(".day, .day-head").unwrap_or_default())
         {
-            start.emit(day);
+            time_on(day, &clock.emit(())).into_iter().for_each(|at| write_at.emit(at));
         }
     };
     let now = day == props.today;
@@ -258,7 +319,7 @@ fn DayCell(props: &DayCellProps) -> Html {
                     title={format!("{} ({})", t.calendar.whole_day(), key())}
                 >
                     { more }
-                    if current.is_some() && shown < lines.len() && !props.narrow {
+                    if current.is_some() && shown < lines.len() && !props.room.narrow {
                         <span class="more-all">{ " · " }{ t.calendar.show_all() }</span>
                     }
                 </button>

@@ -20,6 +20,7 @@ use domain::post::{Draft, Merge, PostStatus};
 use domain::schedule::Schedule;
 use gloo_events::EventListener;
 use ui_state::screens::compose::editor::blocked;
+use ui_state::screens::compose::typing::use_catch_up;
 use yew::prelude::*;
 
 use super::accounts_row::{self, AccountsRow, VersionLine};
@@ -125,6 +126,7 @@ pub fn Editor(props: &Props) -> Html {
     let t = &texts.compose;
     let sheet = &props.sheet;
     let seen = use_sheet(sheet, look);
+    use_catch_up(sheet);
     use_flush();
     let hosted = use_context::<Hosted>();
     use_said(sheet, toaster.clone(), hosted.as_ref().map(|hosted| hosted.host.on_scheduled.clone()), texts);
@@ -312,10 +314,7 @@ pub fn Editor(props: &Props) -> Html {
     let readers = audience(&draft, layer, &every).into_iter().map(|account| account.id).collect::<Vec<_>>();
     let readers = use_memo(readers, Clone::clone);
     let tagging = use_tagging(props.sheet.clone(), props.personas.clone(), hands.edit.clone());
-    let without_text = use_memo((draft.persona, draft.labels.clone(), draft.link_tags.clone()), |fields| {
-        let (persona, labels, link_tags) = fields.clone();
-        Draft { persona, labels, link_tags, ..Draft::default() }
-    });
+    let without_text = use_memo(without_text(&draft), Draft::clone);
     let wording = use_wording(&draft);
     let mut wording = [wording, super::checks::doubts(&draft, &targets, network_texts::rules(texts.language))].concat();
     let waits = targets.iter().any(|account| !account.is_by_hand());
@@ -392,7 +391,7 @@ pub fn Editor(props: &Props) -> Html {
                             violations={targets.iter().flat_map(|account| domain::network::options::violations_with_files(account, content, |id| media.get(&id))).collect::<Vec<_>>()}
                             files={content.parts.iter().take(1).flat_map(|part| &part.images).filter_map(|image| media.get(&image.media).cloned()).collect::<Vec<_>>()} on_media={hands.known.clone()}
                             {on_set} />
-                        <RepostPlan draft={draft.clone()} accounts={every.clone()} {locked} on_edit={hands.edit.clone()} />
+                        <RepostPlan draft={without_text.clone()} accounts={every.clone()} {locked} on_edit={hands.edit.clone()} />
                     </div>
                     <MediaHostWarning accounts={targets.clone()} has_files={content.pictures().next().is_some()} />
                     if !locked && !draft.images().is_empty() { <CardNotices subject={subject.clone()} draft={draft.clone()} /> }
@@ -405,7 +404,7 @@ pub fn Editor(props: &Props) -> Html {
                 </div>
                 <aside class="insp" aria-label={t.inspector()}>
                     if let Some((post, view)) = post.zip(asked) { <ApprovalPanel sheet={Some(sheet.clone())} {post} title={draft.shown_title()} {view} /> }
-                    <Deliveries {status} jobs={props.jobs.clone()} accounts={props.accounts.clone()} draft={draft.clone()} />
+                    if !props.jobs.is_empty() { <Deliveries {status} jobs={props.jobs.clone()} accounts={props.accounts.clone()} draft={draft.clone()} /> }
                     if let Some(post) = post.filter(|_| props.jobs.iter().any(|job| job.state == JobState::Published)) { <PostResults {post} /> }
                     if let Some(post) = post.filter(|_| !props.jobs.is_empty()) { <RepostsBox {post} /> }
                     if !is_locked(status) { <FactWarnings draft={draft.clone()} /> }
@@ -433,6 +432,17 @@ pub fn Editor(props: &Props) -> Html {
             </div>
         </>
     }
+}
+
+/// For the panels that needn't be rendered again for a letter.
+fn without_text(draft: &Draft) -> Draft {
+    let mut draft = draft.clone();
+    let variants = draft.targets.iter_mut().filter_map(|target| target.variant.as_mut());
+    for content in variants.chain([&mut draft.base]) {
+        content.parts.iter_mut().for_each(|part| part.text.clear());
+        content.first_comment.clear();
+    }
+    draft
 }
 
 /// The key that begins a first comment, or goes to it.

@@ -126,13 +126,7 @@ pub fn StyleWarning(WarningProps { subject, locked }: &WarningProps) -> Html {
     let texts = use_texts();
     let styled = use_sheet(&subject.sheet, |sheet| styled_texts(sheet.pipeline().draft()));
     // for a rule in `base.css`
-    let is_styled = use_sheet(&subject.sheet, |sheet| {
-        let pipeline = sheet.pipeline();
-        let draft = pipeline.draft();
-        let variants = draft.targets.iter().filter_map(|target| target.variant.as_ref());
-        variants.chain([&draft.base]).any(|content| content.outgoing().any(|part| style::is_styled(part.text)))
-    });
-    use_effect_with(*is_styled, |is_styled| {
+    use_effect_with(!styled.is_empty(), |is_styled| {
         let mark = |on: bool| {
             if let Some(root) = platform::document().and_then(|document| document.document_element()) {
                 root.toggle_attribute_with_force("data-styled", on).ok();

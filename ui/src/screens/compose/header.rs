@@ -26,9 +26,7 @@ use super::primary::{Primary, is_locked, primary};
 use super::save::{Act, Event};
 use super::save_line::SaveLine;
 use crate::backend::{call, use_query};
-use crate::components::{
-    Bar, Button, Dialog, Glyph, Icon, IconButton, Look, Menu, MenuItem, Status, TextInput, use_behind_letters,
-};
+use crate::components::{Bar, Button, Dialog, Glyph, Icon, IconButton, Look, Menu, MenuItem, Status, TextInput};
 use crate::frame::bring::{BringDialog, use_bringable};
 use crate::frame::context::{Bound, Toaster, use_commands, use_frame};
 use crate::frame::team::{use_reads_only, use_team};
@@ -488,8 +486,7 @@ struct TitleBarProps {
 fn TitleBar(props: &TitleBarProps) -> Html {
     let (texts, ..) = use_frame();
     let title = use_sheet(&props.sheet, shown_title);
-    let title = use_behind_letters(&*title);
-    let title = if title.is_empty() { texts.compose.new_post().to_owned() } else { title };
+    let title = if title.is_empty() { texts.compose.new_post().to_owned() } else { (*title).clone() };
     let hosted = use_context::<Hosted>();
     let Some(Hosted { host, previewing, on_preview, .. }) = hosted else {
         return html! { <Bar {title} beside={props.beside.clone()} sub={props.sub.clone()}>{ props.more.clone() }{ props.children.clone() }</Bar> };

@@ -12,7 +12,7 @@ use super::super::edit::Edit;
 use super::apply::Asked;
 use super::marks::marked;
 use super::{ACCEPT, Subject};
-use crate::components::{Button, Icon, Look, Switch, use_behind_letters};
+use crate::components::{Button, Icon, Look, Switch};
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::screens::assistant::{is_usable, verdict};
 use crate::state::keys::Cmd;
@@ -36,7 +36,7 @@ pub fn Results(props: &Props) -> Html {
     let Props { subject, asked, result, .. } = props;
     let task = asked.request.task;
     let seen = use_sheet(&subject.sheet, draft);
-    let current = use_behind_letters(&asked.current(&seen));
+    let current = asked.current(&seen);
     // a new text or a translation shares no words with what stands there
     let shows_changes = use_state_eq(|| !matches!(task, Task::Draft | Task::Translate | Task::Review));
     let on_changes = {

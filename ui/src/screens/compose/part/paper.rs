@@ -19,7 +19,7 @@ use crate::platform;
 use crate::screens::compose::desk::Sheet;
 use crate::screens::compose::edit::Change;
 use crate::screens::compose::hands::Hands;
-use crate::screens::compose::insert::{ENTERED, paste};
+use crate::screens::compose::insert::{ENTERED, is_writing, paste};
 use crate::screens::compose::preview::rich::{Kind, marked};
 use crate::state::comments::overlay;
 
@@ -47,15 +47,28 @@ pub fn Paper(props: &Props) -> Html {
     let t = &use_texts().compose;
     let index = props.index;
     let mentions = use_mentions(index, &props.readers, &props.sheet, &props.hands.edit);
-    use_caret_kept(&props.field, &props.text);
+    // what the field holds while the editor is a frame behind
+    let (typed, redraw) = (use_mut_ref(|| None::<String>), use_force_update());
+    let text = typed.borrow().clone().unwrap_or_else(|| props.text.clone());
+    use_caret_kept(&props.field, &text);
     let oninput = {
-        let (on_change, look) = (props.hands.change.clone(), mentions.look());
+        let (on_change, look, sheet) = (props.hands.change.clone(), mentions.look(), props.sheet.clone());
+        let show = Callback::from(move |text: Option<String>| {
+            typed.replace(text);
+            redraw.force_update();
+        });
         Callback::from(move |event: InputEvent| {
             let field = event.target().and_then(|target| target.dyn_into::<HtmlTextAreaElement>().ok());
             if let Some(field) = field {
                 look(&field);
                 backend::typed();
-                on_change.emit(Change::Text { part: index, text: field.value() });
+                let edit = || on_change.emit(Change::Text { part: index, text: field.value() });
+                if is_letter(&event) {
+                    show.emit(Some(field.value()));
+                    sheet.type_letter(edit, show.reform(|()| None));
+                } else {
+                    edit();
+                }
             }
         })
     };
@@ -107,7 +120,7 @@ pub fn Paper(props: &Props) -> Html {
     } else {
         t.write_reply()
     };
-    let pieces = overlay(highlighted(props), &props.passages);
+    let pieces = overlay(highlighted(&text, props), &props.passages);
     let pieces = pieces.into_iter().map(|(kind, in_passage, text)| match (kind, in_passage) {
         (Kind::Plain, false) => html! { { text } },
         (Kind::Plain, true) => html! { <span class="passage">{ text }</span> },
@@ -118,7 +131,7 @@ pub fn Paper(props: &Props) -> Html {
             <div class="paper">
                 // the last line break needs something behind it to have a height
                 <div class="mirror" dir="auto" aria-hidden="true">{ for pieces }{ "\u{200b}" }</div>
-                <textarea ref={props.field.clone()} rows="1" dir="auto" spellcheck="true" value={props.text.clone()} {placeholder} readonly={props.locked}
+                <textarea ref={props.field.clone()} rows="1" dir="auto" spellcheck="true" value={text.clone()} {placeholder} readonly={props.locked}
                     aria-label={t.text_label(index + 1)} aria-describedby={props.described_by.clone()} data-part={index.to_string()}
                     aria-autocomplete="list" aria-controls={mentions.list_id()} aria-activedescendant={mentions.active_id()}
                     {oninput} {onpaste} {onkeydown} {onfocus} {onblur} {onkeyup} {onclick} />
@@ -128,15 +141,22 @@ pub fn Paper(props: &Props) -> Html {
     }
 }
 
+/// Typed or deleted with one key, and not pasted or written by a tool.
+fn is_letter(event: &InputEvent) -> bool {
+    // an event that a script made may have no type
+    let is_real = event.is_instance_of::<InputEvent>() && !is_writing();
+    is_real && matches!(event.input_type().as_str(), "insertText" | "insertCompositionText" | "deleteContentBackward")
+}
+
 /// A contact's whole name is highlighted, and the rest by the network's rules.
-fn highlighted(props: &Props) -> Vec<(Kind, &str)> {
+fn highlighted<'a>(text: &'a str, props: &Props) -> Vec<(Kind, &'a str)> {
     let (mut pieces, mut done) = (Vec::new(), 0);
-    for (range, _) in domain::mentions::find(&props.text, &props.contacts) {
-        pieces.extend(marked(props.network, props.text.get(done..range.start).unwrap_or_default()));
+    for (range, _) in domain::mentions::find(text, &props.contacts) {
+        pieces.extend(marked(props.network, text.get(done..range.start).unwrap_or_default()));
         done = range.end;
-        pieces.extend(props.text.get(range).map(|name| (Kind::Mention, name)));
+        pieces.extend(text.get(range).map(|name| (Kind::Mention, name)));
     }
-    pieces.extend(marked(props.network, props.text.get(done..).unwrap_or_default()));
+    pieces.extend(marked(props.network, text.get(done..).unwrap_or_default()));
     pieces
 }
 

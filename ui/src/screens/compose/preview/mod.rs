@@ -24,7 +24,7 @@ use self::by_hand::ByHandPost;
 use self::mastodon::MastodonPost;
 use self::plugin::PluginPost;
 use self::rich::{Kind, pieces};
-use crate::components::{Segmented, Select, use_behind_letters};
+use crate::components::{Segmented, Select};
 use crate::i18n::use_texts;
 
 #[derive(Clone, Properties, PartialEq)]
@@ -46,13 +46,6 @@ const TABS_MAX: usize = 3;
 
 #[component]
 pub fn Preview(props: &Props) -> Html {
-    let content = use_behind_letters(&props.content);
-    html! { <Panel {content} ..props.clone() /> }
-}
-
-/// A component of its own, so that a keystroke renders it once, after the letter is shown.
-#[component]
-fn Panel(props: &Props) -> Html {
     let t = &use_texts().compose;
     let account = props.accounts.iter().find(|account| Some(account.id) == props.shown);
     let Some(account) = account else {

@@ -23,6 +23,7 @@ use yew::prelude::*;
 use super::edit::{self, Edit};
 use super::leaving::{Leaving, Report};
 use super::save::{Act, Event, Order, Pipeline, SaveState};
+use super::typing::Typing;
 use super::uploads::{self, Uploads};
 use crate::backend::call;
 use crate::frame::writing::{self, Writing};
@@ -54,6 +55,7 @@ pub struct Sheet {
     /// Texts of accounts that were taken away: they come back with the account.
     parked: RefCell<BTreeMap<AccountId, Content>>,
     listeners: RefCell<Vec<(u64, Callback<()>)>>,
+    typing: Typing,
     done: RefCell<Vec<Done>>,
     /// The files that are on their way into it, whatever screen is shown, and those that did not come in.
     uploads: RefCell<Uploads>,
@@ -126,6 +128,7 @@ impl Sheet {
             pipeline: RefCell::new(pipeline),
             parked: RefCell::default(),
             listeners: RefCell::default(),
+            typing: Typing::default(),
             done: RefCell::default(),
             uploads: RefCell::default(),
             saved_at: Cell::new(None),
@@ -295,13 +298,33 @@ impl Sheet {
         if self.is_idle() && self.leaving.borrow_mut().confirms_now(status) {
             return self.tell(Event::Asked(Act::SignOff));
         }
-        let listeners: Vec<Callback<()>> =
-            self.listeners.borrow().iter().map(|(_, listener)| listener.clone()).collect();
-        for listener in listeners {
-            listener.emit(());
+        if !self.typing.is_editing() {
+            self.notify();
         }
         writing::tell(standing(), flush);
         self.clear_away();
+    }
+
+    fn notify(&self) {
+        let listeners: Vec<Callback<()>> =
+            self.listeners.borrow().iter().map(|(_, listener)| listener.clone()).collect();
+        for listener in listeners.into_iter().chain(self.typing.finish()) {
+            listener.emit(());
+        }
+    }
+
+    /// Runs the `edit` of a typed letter, which is stored at once. Listeners hear of it after the frame that shows the letter.
+    /// Until `caught_up` is called, the field shows its text by itself.
+    pub fn type_letter(self: &Rc<Self>, edit: impl FnOnce(), caught_up: Callback<()>) {
+        let sheet = self.clone();
+        self.typing.edit(edit, caught_up, Callback::from(move |()| sheet.catch_up()));
+    }
+
+    /// Tells the listeners of the letters that they haven't heard of.
+    pub fn catch_up(&self) {
+        if self.typing.is_ahead() {
+            self.notify();
+        }
     }
 
     /// When the text was stored last.

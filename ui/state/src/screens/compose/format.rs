@@ -14,14 +14,14 @@ pub const BOLD: Shortcut = Shortcut::new(Route::Compose, "b", |t| t.compose_form
 pub const ITALIC: Shortcut = Shortcut::new(Route::Compose, "i", |t| t.compose_format.italic()).with_main();
 
 /// A text with bold or italic letters: who gets it, whether it is below the first post, and the text.
-pub type StyledText = (AccountId, bool, String);
+pub type StyledText = (Vec<AccountId>, bool, String);
 
 pub fn styled_texts(draft: &Draft) -> Vec<StyledText> {
-    let texts = draft.targets.iter().flat_map(|target| {
-        let parts = target.variant.as_ref().unwrap_or(&draft.base).outgoing().enumerate();
-        parts
-            .filter(|(_, part)| is_styled(part.text))
-            .map(|(place, part)| (target.account, place > 0, part.text.to_owned()))
+    let sharing = draft.targets.iter().filter(|target| target.variant.is_none()).map(|target| target.account);
+    let own = draft.targets.iter().filter_map(|target| Some((vec![target.account], target.variant.as_ref()?)));
+    let texts = own.chain([(sharing.collect(), &draft.base)]).flat_map(|(accounts, content)| {
+        let parts = content.outgoing().enumerate().filter(|(_, part)| is_styled(part.text));
+        parts.map(move |(place, part)| (accounts.clone(), place > 0, part.text.to_owned()))
     });
     texts.collect()
 }
@@ -31,7 +31,7 @@ pub fn networks_with_letters(texts: &[StyledText], accounts: &[Account]) -> Vec<
     let mut names = Vec::new();
     for account in accounts {
         let gets_letters = |(to, is_reply, text): &StyledText| {
-            *to == account.id && is_styled(&Markup::of(account.rules(), *is_reply).write(text))
+            to.contains(&account.id) && is_styled(&Markup::of(account.rules(), *is_reply).write(text))
         };
         let name = account.network.name().to_owned();
         if texts.iter().any(gets_letters) && !names.contains(&name) {

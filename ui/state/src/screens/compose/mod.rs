@@ -27,6 +27,7 @@ pub mod short_links;
 pub mod start;
 pub mod swaps;
 pub mod texts;
+pub mod typing;
 pub mod uploads;
 
 use crate::keys::Shortcut;

@@ -1,0 +1,82 @@
+//! What a key in Compose and a visit to the month cost, in counts that don't depend on the machine (ADR 201).
+
+use serde_json::{Value, json};
+use testkit::window::Window;
+
+use crate::desk::{Desk, add_manual, change_settings, create_post};
+
+/// Components rendered before the frame that shows a letter, and until the preview shows it too.
+const BEFORE_THE_LETTER: u64 = 1;
+const FOR_A_LETTER: u64 = 30;
+/// Components rendered from Today to a month that was shown before.
+const FOR_A_VISIT: u64 = 120;
+const ELEMENTS_IN_A_MONTH: u64 = 800;
+
+const HELPERS: &str = "const pause = (ms) => new Promise((go) => setTimeout(go, ms)); \
+    const microtasks = async () => { for (let turn = 0; turn < 50; turn++) await null }; \
+    const until = async (there) => { while (!there()) await pause(1) }; \
+    const rest = async () => { for (let last; last !== renderCount(); await pause(150)) last = renderCount() }; \
+    const one = (selector) => document.querySelector(selector);";
+
+fn run(window: &Window, code: &str) -> Value {
+    let code =
+        format!("{HELPERS} (async () => {{ {code} }})().then(arguments[0], (error) => arguments[0](`${{error}}`))");
+    window.script_until_done(&code, &[])
+}
+
+/// The lowest of three, because an answer or the clock's tick may come in between.
+fn lowest(window: &Window, code: &str) -> u64 {
+    let count = |_| run(window, code).as_u64().expect("a count");
+    (0..3).map(count).min().unwrap()
+}
+
+#[test]
+fn a_letter_is_painted_before_the_rest_of_the_editor_renders() {
+    let Some(desk) = Desk::new() else { return };
+    let window = desk.open_past_welcome();
+    let accounts = ["x", "linkedin"].map(|network| add_manual(&window, network, "bakery"));
+    let post = create_post(&window, "Rye", &accounts)["post"].take();
+    window.show(&format!("#/compose/{}", post.as_str().unwrap()), ".pv-text");
+    let letter = "const field = one('textarea'), shows = (selector) => one(selector).textContent.includes(field.value); \
+        field.focus(); field.setSelectionRange(99, 99); await rest(); const before = renderCount(); \
+        document.execCommand('insertText', false, 'a'); await microtasks();";
+
+    let first = lowest(&window, &format!("{letter} return shows('.mirror') && renderCount() - before"));
+    assert_eq!(first, BEFORE_THE_LETTER);
+    let all = lowest(&window, &format!("{letter} await until(() => shows('.pv-text')); return renderCount() - before"));
+    assert!(all <= FOR_A_LETTER, "{all} components were rendered for a letter");
+
+    // a shortcut that comes before the next frame must find the editor up to date
+    let shortcut = "field.dispatchEvent(new KeyboardEvent('keydown', { key: 'Control', ctrlKey: true, bubbles: true })); \
+        await microtasks(); return renderCount() - before";
+    assert!(lowest(&window, &format!("{letter} {shortcut}")) > BEFORE_THE_LETTER);
+    testkit::until("every letter is stored", crate::desk::PATIENCE, || {
+        let stored = window.call("get_post", &json!({ "post": post }));
+        (stored["post"]["draft"]["base"]["parts"][0]["text"] == "Ryeaaaaaaaaa").then_some(())
+    });
+}
+
+#[test]
+fn a_month_that_was_shown_is_not_built_again() {
+    let Some(desk) = Desk::new() else { return };
+    let window = desk.open_welcome();
+    window.call("open_sample", &json!({ "kind": "stress" }));
+    window.see("Sample workspace");
+    window.resize(1280, 800);
+    window.show("#/calendar", ".day .ev.owned");
+    let elements = run(&window, "await rest(); return document.querySelectorAll('.month *').length");
+    assert!(elements.as_u64().unwrap() <= ELEMENTS_IN_A_MONTH, "the month has {elements} elements");
+
+    let visit = "const day = one('.day'); location.hash = '#/'; await until(() => one('.today') && !one('.day')); \
+        await rest(); const before = renderCount(); location.hash = '#/calendar'; await until(() => one('.day')); \
+        await rest(); return one('.day') === day && renderCount() - before";
+    let renders = lowest(&window, visit);
+    assert!(renders <= FOR_A_VISIT, "{renders} components were rendered for a visit");
+
+    // the kept days follow what changed meanwhile, and act on the screen that shows them now
+    window.show("#/", ".today");
+    change_settings(&window, |settings| settings["language"] = json!("de"));
+    window.show("#/calendar", ".day[aria-label^='Montag']");
+    window.find("//*[contains(@class, 'day')]/a[contains(@class, 'ev')]").click();
+    window.find("//*[@id='calendar-panel']//textarea");
+}
