@@ -11,7 +11,7 @@ use domain::mentions::{Style, being_typed};
 use domain::network::Network;
 use domain::text::mention;
 use gloo_timers::callback::Timeout;
-use ui_state::screens::compose::format::hashtag_at_end;
+use ui_state::screens::compose::format::{hashtag_at_end, hashtags_among};
 use web_sys::HtmlTextAreaElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -149,11 +149,27 @@ fn use_hashtags(sheet: &Rc<Sheet>, at: UseStateSetter<usize>) -> Hashtags {
     let typed = use_state_eq(|| None::<String>);
     let found = use_state_eq(<(String, Vec<HashtagFound>)>::default);
     let latest = use_mut_ref(|| None::<String>);
+    // the last one for the hashtag that is being typed
+    let answer = use_mut_ref(|| None::<(String, Vec<HashtagFound>)>);
     let (sheet, set) = (sheet.clone(), found.setter());
     use_effect_with((*typed).clone(), move |typed| {
         latest.replace(typed.clone());
         at.set(0);
-        let Some(text) = typed.clone() else { return };
+        let Some(text) = typed.clone() else {
+            answer.take();
+            return;
+        };
+        let show = move |text: String, mut tags: Vec<HashtagFound>| {
+            // after a finished hashtag, Enter starts a new line
+            if tags.iter().any(|found| found.tag.to_lowercase() == text.to_lowercase()) {
+                tags.clear();
+            }
+            set.set((text, tags));
+        };
+        let known = answer.borrow().as_ref().and_then(|(asked, tags)| hashtags_among(asked, tags, &text));
+        if let Some(tags) = known {
+            return show(text, tags);
+        }
         let command = FindHashtags { text: text.clone(), except: sheet.post() };
         let persona = sheet.pipeline().draft().persona;
         let asked = match persona {
@@ -161,14 +177,11 @@ fn use_hashtags(sheet: &Rc<Sheet>, at: UseStateSetter<usize>) -> Hashtags {
             None => call(command),
         };
         spawn_local(async move {
-            if let Ok(mut tags) = asked.await
+            if let Ok(tags) = asked.await
                 && latest.borrow().as_ref() == Some(&text)
             {
-                // after a finished hashtag, Enter starts a new line
-                if tags.iter().any(|found| found.tag.to_lowercase() == text.to_lowercase()) {
-                    tags.clear();
-                }
-                set.set((text, tags));
+                answer.replace(Some((text.clone(), tags.clone())));
+                show(text, tags);
             }
         });
     });

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use contract::hashtags::{FindHashtags, HashtagFound};
 use domain::account::Account;
 use domain::id::AccountId;
 use domain::post::Draft;
@@ -56,6 +57,13 @@ pub fn hashtag_at_end(before: &str) -> Option<&str> {
     word.strip_prefix('#').filter(|tag| !tag.contains(|c: char| c != '_' && c.is_ascii_punctuation()))
 }
 
+/// The hashtags for `typed`, if the answer for fewer letters holds them all. Each search reads up to 1,000 posts.
+pub fn hashtags_among(asked: &str, found: &[HashtagFound], typed: &str) -> Option<Vec<HashtagFound>> {
+    let typed = typed.to_lowercase();
+    let is_complete = found.len() < FindHashtags::SHOWN && typed.starts_with(&asked.to_lowercase());
+    is_complete.then(|| found.iter().filter(|found| found.tag.to_lowercase().starts_with(&typed)).cloned().collect())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -65,6 +73,15 @@ mod tests {
         assert_eq!(word_around("Fresh ry", "e, now"), Some(6..9));
         assert_eq!(word_around("Fresh rye", ", now"), None);
         assert_eq!(word_around("Fresh ", "rye"), None);
+    }
+
+    #[test]
+    fn only_a_complete_answer_serves_further_letters() {
+        let tag = |tag: &str| HashtagFound { tag: tag.to_owned(), posts: 1, group: None };
+        let found = [tag("Rye"), tag("rolls")];
+        assert_eq!(hashtags_among("r", &found, "rY"), Some(vec![tag("Rye")]));
+        assert_eq!(hashtags_among("r", &found, ""), None);
+        assert_eq!(hashtags_among("r", &vec![tag("rolls"); FindHashtags::SHOWN], "ry"), None);
     }
 
     #[test]
