@@ -1,4 +1,4 @@
-//! The English and German texts that version 0.2.0 kept in this crate, for programs that were written against it (ADR 204).
+//! The English and German texts that version 0.2.0 kept in this crate, for programs that were written against it.
 //! Sendoff itself uses `network-texts`, which has every language.
 
 use std::collections::BTreeMap;
