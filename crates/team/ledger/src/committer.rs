@@ -17,17 +17,14 @@ use crate::error::StoreError;
 use crate::ledger::Shared;
 use crate::store::{OrgTx, Stored};
 
-/// How many batches take the lock after one was overtaken in its turn, as happens beside a server of 0.3.0.
-const LOCKED: u32 = 4;
-
 /// How a batch begins. Each time one is overtaken, it is evaluated again in the next mode.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Mode {
     Optimistic,
     /// Another server writes to the organisation too.
     InTurn,
-    /// For this many batches. It guarantees progress.
-    Locked(u32),
+    /// For one batch. It guarantees progress, also beside a server of 0.3.0, which takes no turns.
+    Locked,
 }
 
 /// How much is taken at once, and how much may wait.
@@ -266,7 +263,7 @@ pub(crate) async fn serve(shared: Shared, organisation: OrganisationId, mut mail
         let begun = match mode {
             Mode::Optimistic => store.batch(organisation).await,
             Mode::InTurn => store.batch_in_turn(organisation).await,
-            Mode::Locked(_) => store.write(organisation).await,
+            Mode::Locked => store.write(organisation).await,
         };
         // no more than were admitted
         while let Ok(submission) = mailbox.try_recv() {
@@ -278,15 +275,12 @@ pub(crate) async fn serve(shared: Shared, organisation: OrganisationId, mut mail
         }
         // what was kept is gone unless this is committed
         let done = attempt(&shared, organisation, begun, &queue, &taken, std::mem::take(&mut kept)).await;
-        match (mode, matches!(done, Err(StoreError::Overtaken))) {
-            (Mode::Locked(0 | 1), _) => mode = Mode::InTurn,
-            (Mode::Locked(left), _) => mode = Mode::Locked(left.saturating_sub(1)),
-            (_, true) => {
-                // all of them still wait
-                mode = if mode == Mode::Optimistic { Mode::InTurn } else { Mode::Locked(LOCKED) };
-                continue;
-            }
-            (_, false) => {}
+        if mode == Mode::Locked {
+            mode = Mode::InTurn;
+        } else if matches!(done, Err(StoreError::Overtaken)) {
+            // all of them still wait
+            mode = if mode == Mode::Optimistic { Mode::InTurn } else { Mode::Locked };
+            continue;
         }
         let there = !matches!(done, Err(StoreError::Unknown));
         kept = tell(&shared, organisation, &mut queue, &taken, done);

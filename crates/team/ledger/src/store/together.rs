@@ -1,14 +1,16 @@
 //! One trip to the database for all organisations that ask the same kind of thing at the same time: of a small batch the trips, and
 //! the wait for the disk, cost more than all else.
 //!
-//! An idle server sends at once. While a trip is under way, questions queue up for the next, which starts beside it only if it is slow.
+//! An idle server sends at once, and so does one with a single busy organisation. After a trip for several, the next waits a few
+//! milliseconds to fill up. It starts beside one that is under way only if that is slow.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::pin::Pin;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use tokio::sync::{Semaphore, oneshot};
+use tokio::sync::{Notify, Semaphore, oneshot};
+use tokio::time::Instant;
 use uuid::Uuid;
 
 use super::Stored;
@@ -19,6 +21,10 @@ const PATIENCE: Duration = Duration::from_secs(15);
 
 /// How long the queue waits for the trip under way before it starts another. Fewer, fuller trips cost less.
 const SLOW: Duration = Duration::from_millis(5);
+/// For each organisation in a trip after its first, the next one may start this much later.
+const SPACING: Duration = Duration::from_micros(500);
+/// A queue of this length doesn't wait for more. It is a quarter of the batches that can be open, so waiting limits no throughput.
+const FULL: usize = 12;
 
 /// Ids that one trip asks for.
 pub(super) const IDS_MAX: usize = 2_000;
@@ -42,6 +48,9 @@ pub(super) struct Together<Q, A> {
     turns: Semaphore,
     /// Held by the trip that the queue waits for.
     leading: Semaphore,
+    /// Until when the next trip may wait to fill up.
+    due: Mutex<Option<Instant>>,
+    full: Notify,
 }
 
 impl<Q, A> std::fmt::Debug for Together<Q, A> {
@@ -70,6 +79,8 @@ impl<Q: Send + 'static, A: Send + 'static> Together<Q, A> {
             line: Mutex::default(),
             turns: Semaphore::new(turns),
             leading: Semaphore::new(1),
+            due: Mutex::default(),
+            full: Notify::new(),
         })
     }
 
@@ -85,6 +96,9 @@ impl<Q: Send + 'static, A: Send + 'static> Together<Q, A> {
                 self.schedule();
             }
             line.push(Waits { org, asked, weight, told });
+            if line.len() == FULL {
+                self.full.notify_waiters();
+            }
         }
         answer.await.unwrap_or(Err(StoreError::Unavailable))
     }
@@ -95,6 +109,7 @@ impl<Q: Send + 'static, A: Send + 'static> Together<Q, A> {
     }
 
     async fn next(self: Arc<Self>) {
+        self.fill_up().await;
         let _turn = self.turns.acquire().await;
         let _leading = tokio::time::timeout(SLOW, self.leading.acquire()).await;
         // tasks that the last trip has woken can still join
@@ -109,6 +124,16 @@ impl<Q: Send + 'static, A: Send + 'static> Together<Q, A> {
         }
     }
 
+    async fn fill_up(&self) {
+        // created first, so that it misses no notification
+        let full = self.full.notified();
+        let due = *self.due.lock().unwrap_or_else(PoisonError::into_inner);
+        let queued = self.line.lock().unwrap_or_else(PoisonError::into_inner).len();
+        if let Some(due) = due.filter(|due| queued < FULL && *due > Instant::now()) {
+            let _ = tokio::time::timeout_at(due, full).await;
+        }
+    }
+
     /// Those whose turn it is.
     fn take(self: &Arc<Self>) -> Vec<Waits<Q, A>> {
         let mut line = self.line.lock().unwrap_or_else(PoisonError::into_inner);
@@ -117,7 +142,9 @@ impl<Q: Send + 'static, A: Send + 'static> Together<Q, A> {
             weight = weight.saturating_add(next.weight);
             (taken.is_empty() || weight <= self.weight_max) && taken.insert(next.org)
         };
-        let going = line.extract_if(.., fits).collect();
+        let going: Vec<_> = line.extract_if(.., fits).collect();
+        let company = u32::try_from(going.len().min(FULL).saturating_sub(1)).unwrap_or_default();
+        *self.due.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now() + SPACING * company);
         if !line.is_empty() {
             self.schedule();
         }
@@ -152,5 +179,19 @@ mod tests {
         let answers = futures::future::try_join_all(asked).await.unwrap();
         assert_eq!(answers, [Some('a'), None, Some('c'), Some('d'), Some('e'), Some('f')]);
         assert_eq!(*trips.lock().unwrap(), ["abd", "c", "e", "f"]);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn only_a_short_queue_after_a_shared_trip_waits_to_fill_up() {
+        let together =
+            Together::new(1, IDS_MAX, &(), |(), all: Vec<(Uuid, ())>| async move { Ok(all.into_iter().collect()) });
+        let mut waited = Vec::new();
+        for organisations in [1, 1, 5, 5, FULL, 1, 1] {
+            let start = Instant::now();
+            let asked = (0..organisations).map(|org| together.ask(Uuid::from_u128(org as u128), 1, ()));
+            futures::future::try_join_all(asked).await.unwrap();
+            waited.push(start.elapsed() > Duration::ZERO);
+        }
+        assert_eq!(waited, [false, false, false, true, false, true, false]);
     }
 }

@@ -46,9 +46,9 @@ impl Drop for Reservation {
 
 enum Answer {
     Granted(Head, Version, Reservation),
-    /// `alone`: no other organisation asked at the same time.
+    /// `idle`: no other organisation has asked at the same time, or holds a reservation here.
     Refused {
-        alone: bool,
+        idle: bool,
     },
 }
 
@@ -59,19 +59,19 @@ impl Reservations {
     /// They occupy at most `connections` of the pool.
     pub fn new(pool: &PgPool, connections: usize) -> Self {
         let shared = (pool.clone(), Arc::new(Semaphore::new(connections)));
-        Self(Together::new(1, AT_ONCE, &shared, |(pool, connections), all| {
-            trip(pool, connections, all.into_iter().map(|(org, ())| org).collect())
+        Self(Together::new(1, AT_ONCE, &shared, move |(pool, free), all| {
+            trip(pool, free, connections, all.into_iter().map(|(org, ())| org).collect())
         }))
     }
 
     /// `None`: the caller must wait for the organisation's lock, whose queue is fair. An idle server does that at once. A busy one
     /// tries again first, because a transaction for a single organisation costs several times as much as a shared one.
     pub async fn take(&self, org: Uuid) -> Option<(Head, Version, Reservation)> {
-        for attempt in 0..ATTEMPTS {
+        for _ in 0..ATTEMPTS {
             match self.0.ask(org, 1, ()).await.ok()?? {
                 Answer::Granted(head, version, reservation) => return Some((head, version, reservation)),
-                Answer::Refused { alone: true } if attempt == 0 => break,
-                Answer::Refused { .. } => sleep_until(Instant::now() + RETRY_AFTER).await,
+                Answer::Refused { idle: true } => break,
+                Answer::Refused { idle: false } => sleep_until(Instant::now() + RETRY_AFTER).await,
             }
         }
         None
@@ -79,10 +79,11 @@ impl Reservations {
 }
 
 #[boxed::boxed]
-async fn trip(pool: PgPool, connections: Arc<Semaphore>, orgs: Vec<Uuid>) -> Answers<Answer> {
-    let permit = connections.acquire_owned().await.map_err(|_| StoreError::Unavailable)?;
+async fn trip(pool: PgPool, free: Arc<Semaphore>, connections: usize, orgs: Vec<Uuid>) -> Answers<Answer> {
+    let permit = Arc::clone(&free).acquire_owned().await.map_err(|_| StoreError::Unavailable)?;
     let mut transaction = pool.begin_with(BEGIN).await?;
     let mut heads = trips::reserve(&mut *transaction, &orgs).await?;
+    let idle = orgs.len() == 1 && free.available_permits().saturating_add(1) == connections;
     let (sender, mut ended) = mpsc::unbounded_channel();
     tokio::spawn(async move {
         let all_ended = async {
@@ -98,7 +99,7 @@ async fn trip(pool: PgPool, connections: Arc<Semaphore>, orgs: Vec<Uuid>) -> Ans
     for org in &orgs {
         let answer = match heads.remove(org) {
             Some((head, version)) => Answer::Granted(head, version, Reservation(sender.clone())),
-            None => Answer::Refused { alone: orgs.len() == 1 },
+            None => Answer::Refused { idle },
         };
         answers.insert(*org, answer);
     }
