@@ -27,6 +27,7 @@ const NATIVE: &[&str] = &[
     "office_proxy::the_updater_",
     "remote_scheduling::",
     "shut_in::",
+    "start::the_shell_",
     "unloading::",
     "updates::",
 ];
@@ -35,7 +36,11 @@ const NATIVE: &[&str] = &[
 const IN_CHROMIUM: &[&str] = &["by_keyboard::", "changes::", "emoji::", "mentions::"];
 
 /// These run only in Chromium, as this system.
-const BROWSER: &[(&str, Engine)] = &[("browser::on_a_mac_", Engine::ChromiumMac), ("browser::", Engine::Chromium)];
+const BROWSER: &[(&str, Engine)] = &[
+    ("browser::on_a_mac_", Engine::ChromiumMac),
+    ("browser::", Engine::Chromium),
+    ("start::today_", Engine::Chromium),
+];
 
 /// The current test's engine. `None`, and the test is skipped, if it can't run in the one that was asked for.
 pub fn of_this_test() -> Option<Engine> {

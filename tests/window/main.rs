@@ -84,6 +84,7 @@ mod simple_view;
 mod snippets;
 mod sorting;
 mod sso_and_privacy;
+mod start;
 mod started_again;
 #[cfg(target_os = "linux")]
 mod stay_awake;

@@ -47,6 +47,7 @@ async fn load(group: Group) -> bool {
     let is_there = group.fetch().await.is_ok();
     if is_there && !is_loaded(group) {
         LOADED.with_borrow_mut(|loaded| loaded.push(group));
+        platform::mark(&format!("loaded {}", group.name()));
     }
     is_there
 }

@@ -9,7 +9,8 @@ use wasm_split_helpers::{SplitLoaderError, wasm_split};
 use yew::prelude::*;
 
 use crate::backend::PersonaScope;
-use crate::frame::{DialogsProps, Shortcuts};
+use crate::frame::context::Offers;
+use crate::frame::{DialogsProps, Palette, Shortcuts};
 use crate::route::Route;
 use crate::screens;
 use crate::screens::backup::{BackupNotice, BackupsDialog};
@@ -38,6 +39,8 @@ pub enum Part {
     Recommendations,
     /// Nothing, unless planned drafts wait for a review.
     PlannedWeek,
+    /// Whether it is open, what closes it, and its commands.
+    Palette(bool, Callback<()>, Offers),
     /// Offers "Plan my week" in the palette.
     PlanWeekCommand,
     /// Nothing, unless an upcoming post contradicts the facts.
@@ -69,6 +72,12 @@ macro_rules! groups {
             pub fn of(part: &Part) -> Self {
                 match part {
                     $($($part $(if $guard)? => Self::$group,)+)+
+                }
+            }
+
+            pub fn name(self) -> &'static str {
+                match self {
+                    $(Self::$group => stringify!($module),)+
                 }
             }
 
@@ -127,6 +136,7 @@ groups! {
         Part::ZoneChanges => html! { <screens::zones::ZoneChanges /> },
         Part::Recommendations => html! { <screens::recommendations::Recommendations /> },
         Part::PlannedWeek => html! { <screens::week_plan::PlannedWeek /> },
+        Part::Palette(open, onclose, offers) => html! { <Palette {open} {onclose} {offers} /> },
         Part::PlanWeekCommand => html! { <screens::week_plan::PlanWeekCommand /> },
         Part::OutdatedPosts => html! { <screens::facts::OutdatedPosts /> },
         // the frame draws these itself

@@ -10,8 +10,24 @@ const textsOf = (code) => {
 }
 globalThis.fetchTexts = (code) => textsOf(code).catch(showFailure)
 
-// unpacked meanwhile too; if it does not come, the system's is taken
-document.fonts.load('1em Inter').catch(() => {})
+// The font is unpacked meanwhile too, and set up in each size and weight of the first screen, for as long as there is nothing else
+// to do. If it does not come, the system's is taken.
+const FONTS = ['regular sm', 'medium md', 'regular md', 'strong md', 'strong xs', 'medium sm', 'strong sm', 'regular xs', 'strong lg', 'strong xl']
+let isCompiled = false
+const prepareFonts = async () => {
+  await document.fonts.load('1em Inter')
+  const sample = document.createElement('p')
+  sample.textContent = 'The quick brown fox jumps over a lazy dog. 0123456789:'
+  for (const [weight, size] of FONTS.map((font) => font.split(' '))) {
+    if (isCompiled) return
+    sample.style.font = `var(--${weight}) var(--t-${size}) var(--font)`
+    document.body.append(sample)
+    sample.getBoundingClientRect()
+    sample.remove()
+    await new Promise((go) => setTimeout(go))
+  }
+}
+prepareFonts().catch(() => {})
 
 document.documentElement.classList.toggle('in-software', globalThis.drawnInSoftware === true)
 
@@ -23,6 +39,7 @@ const start = async () => {
   textsOf(globalThis.localStorage?.getItem('language') ?? 'en')
   const { default: init } = await import('./sendoff-ui.js')
   const compiled = await wasm
+  isCompiled = true
   // answers that the shell has not handed over by now would be old when they are taken
   globalThis.answeredAhead ??= new Map()
   await init({ module_or_path: compiled })

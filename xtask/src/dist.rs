@@ -101,6 +101,7 @@ fn stage(args: &Args) -> Result<PathBuf> {
     }
     let update_key = update_key(|name| std::env::var(name).ok().filter(|value| !value.is_empty()))?;
     let built = build(&[])?;
+    ui::check_size(ui::Profile::Release)?;
 
     // the bundler reads from `release` in cargo's target folder and writes into the executable, so it gets a copy
     let stage = target().join("bundler");

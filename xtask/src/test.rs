@@ -196,6 +196,7 @@ fn build(args: &Args) -> Result<Vec<suite::Program>> {
     if args.installed.is_none() && args.runs("window") {
         let profile = if args.full { ui::Profile::Release } else { ui::Profile::Quick };
         ui::build_beside_engine(profile, &mut cargo_dev("build"))?;
+        ui::check_size(profile)?;
         driven.extend(["--package", "sendoff", "--bin", "sendoff-desktop"]);
     }
     if args.installed.is_none() && ["window", "headless", "released"].iter().any(|program| args.runs(program)) {

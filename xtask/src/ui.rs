@@ -18,6 +18,7 @@ use std::time::UNIX_EPOCH;
 pub const FOLDER: &str = "sendoff-interface";
 const PACKAGE: &str = "sendoff-ui";
 const WASM_TARGET: &str = "wasm32-unknown-unknown";
+const FIRST_FILE: &str = "sendoff-ui_bg.wasm";
 const BOOT: &str = include_str!("boot.js");
 /// As deep as the files that it is made of: what they name is found from it too.
 const SHEET: &str = "styles/all.css";
@@ -38,6 +39,15 @@ impl Profile {
             Self::Release => "wasm",
             Self::Quick => "wasm-quick",
             Self::Dev => "dev",
+        }
+    }
+
+    /// The most that the first WASM file may have, in kB. Every start reads and compiles all of it (ADR 200).
+    fn first_file_max(self) -> Option<usize> {
+        match self {
+            Self::Release => Some(3_500),
+            Self::Quick => Some(6_500),
+            Self::Dev => None,
         }
     }
 
@@ -108,9 +118,32 @@ pub fn build(profile: Profile) -> Result<()> {
 
     let changed = replace(&dist(), &files)?;
     let code = files.iter().filter(|(name, _)| name.extension().is_some_and(|end| end == "wasm"));
-    let sizes: Vec<String> = code.map(|(_, bytes)| format!("{} kB", bytes.len() / 1000)).collect();
-    let sizes = sizes.join(" + ");
-    note(&format!("{} files, {changed} changed, WASM {sizes}, in {}", files.len(), dist().display()));
+    let all = code.map(|(_, bytes)| bytes.len()).sum::<usize>() / 1000;
+    let first = files.get(Path::new(FIRST_FILE)).map_or(0, Vec::len) / 1000;
+    note(&format!(
+        "{} files, {changed} changed, WASM {first} kB of {all} at the start, in {}",
+        files.len(),
+        dist().display()
+    ));
+    // a newer compiler must not keep a user from installing
+    if let Err(error) = check_size(profile) {
+        note(&format!("warning: {error}"));
+    }
+    Ok(())
+}
+
+/// Fails if the first WASM file in [`dist`] is over its bound.
+pub fn check_size(profile: Profile) -> Result<()> {
+    check_first_file(&dist(), profile)
+}
+
+fn check_first_file(interface: &Path, profile: Profile) -> Result<()> {
+    let Some(max) = profile.first_file_max() else { return Ok(()) };
+    let size = usize::try_from(fs::metadata(interface.join(FIRST_FILE))?.len())? / 1000;
+    ensure!(
+        size <= max,
+        "the first WASM file has {size} kB, and {max} are allowed. Move what the first screen doesn't need to ui/src/parts.rs"
+    );
     Ok(())
 }
 
@@ -156,7 +189,7 @@ fn split_and_bind(wasm: &Path, out: &Path, profile: Profile) -> Result<()> {
     if out.is_dir() && fs::read_to_string(&stamp_file).is_ok_and(|before| before == stamp) {
         return Ok(());
     }
-    step("interface: two parts");
+    step("interface: splitting");
     let parts = target().join("ui-parts");
     for folder in [out, &parts] {
         if folder.exists() {
@@ -177,7 +210,7 @@ fn split_and_bind(wasm: &Path, out: &Path, profile: Profile) -> Result<()> {
     let strip = profile != Profile::Dev;
     wasm_bindgen_cli_support::Bindgen::new()
         .input_path(&first)
-        // the second part calls into the first
+        // the other parts call into the first
         .keep_lld_exports(true)
         .web(true)
         .and_then(|bindgen| {
@@ -269,6 +302,16 @@ mod tests {
         );
         assert_eq!(sheet, "/* styles/b.css */\n/* styles/a.css */\n");
         assert!(one_sheet(html, |_| bail!("not there")).is_err());
+    }
+
+    #[test]
+    fn a_first_file_over_its_bound_is_refused() {
+        let folder = tempfile::tempdir().unwrap();
+        let max = u64::try_from(Profile::Release.first_file_max().unwrap()).unwrap();
+        for (size, passes) in [(max, true), (max + 1, false)] {
+            fs::File::create(folder.path().join(FIRST_FILE)).unwrap().set_len(size * 1000).unwrap();
+            assert_eq!(check_first_file(folder.path(), Profile::Release).is_ok(), passes);
+        }
     }
 
     #[test]

@@ -80,7 +80,7 @@ fn processes() -> Vec<Running> {
     folders.filter_map(|entry| one(entry.path())).collect()
 }
 
-/// The code of the interface: of the first screen, then of all other.
+/// The code of the interface.
 pub fn wasm(folder: &Path) -> Result<Vec<PathBuf>> {
     let files = fs::read_dir(folder)?.flatten().map(|entry| entry.path());
     let mut found: Vec<PathBuf> = files.filter(|path| path.extension().is_some_and(|end| end == "wasm")).collect();

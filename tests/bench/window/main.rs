@@ -76,10 +76,13 @@ fn main() -> Result<()> {
     footprint::in_tray(&program, &sendoff, &folder.path().join("scheduled"))?;
 
     println!("\n{:<60}{:>10}{:>10}", "kilobytes", "file", "gzip");
-    for path in [program, sendoff].into_iter().chain(machine::wasm(&interface)?) {
+    for path in [program, sendoff, interface.join("sendoff-ui_bg.wasm")] {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         row(&name, &[machine::size(&path)? / 1e3, machine::zipped(&path)? / 1e3], "");
     }
+    let code = machine::wasm(&interface)?;
+    let sum = |size: fn(&Path) -> Result<f64>| code.iter().map(|path| size(path)).sum::<Result<f64>>();
+    row(&format!("all {} WASM files", code.len()), &[sum(machine::size)? / 1e3, sum(machine::zipped)? / 1e3], "");
     Ok(())
 }
 

@@ -82,7 +82,7 @@ pub use owner_menu::{OwnerMenu, persona_choices};
 pub use pace::{use_first_frame, use_held, use_pace};
 pub use picture::Picture;
 pub use player::{Playback, Player};
-pub use post_row::{PostRow, networks, waits_for};
+pub use post_row::{Excerpt, PostRow, networks, waits_for};
 pub use remote_scheduling::{RemoteSchedulingChoice, RemoteWarnings, SenderLine};
 pub use section::Section;
 pub use segmented::Segmented;

@@ -47,9 +47,9 @@ pub struct PostRowProps {
     /// Opens it without leaving the screen.
     #[prop_or_default]
     pub onopen: Option<Callback<()>>,
-    /// Shows the start of its text after the title.
+    /// An [`Excerpt`] after the title. Today shows none, and so its code is not in the first WASM file.
     #[prop_or_default]
-    pub excerpt: bool,
+    pub excerpt: Option<Html>,
     /// A further line, such as why it is late.
     #[prop_or_default]
     pub detail: Option<AttrValue>,
@@ -104,8 +104,8 @@ pub fn PostRow(props: &PostRowProps) -> Html {
                     }
                 </span>
                 <span class="grow">
-                    if props.excerpt {
-                        <span class="post-head">{ title }<Excerpt post={line.post} version={line.version} /></span>
+                    if let Some(excerpt) = props.excerpt.clone() {
+                        <span class="post-head">{ title }{ excerpt }</span>
                     } else {
                         { title }
                     }
@@ -155,13 +155,14 @@ pub fn PostRow(props: &PostRowProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct ExcerptProps {
-    post: PostId,
-    version: u32,
+pub struct ExcerptProps {
+    pub post: PostId,
+    pub version: u32,
 }
 
+/// The start of a post's text.
 #[component]
-fn Excerpt(props: &ExcerptProps) -> Html {
+pub fn Excerpt(props: &ExcerptProps) -> Html {
     /// Rows that only scroll past ask for nothing.
     const IN_VIEW_MS: u32 = 150;
     let text = use_state_eq(String::new);

@@ -1,4 +1,4 @@
-//! What opens over every screen. The palette is not among them: whoever calls it goes on typing, so it is there from the beginning.
+//! What opens over every screen. The palette is not among them, because its code is loaded unasked.
 
 use domain::id::MeasuredId;
 use yew::prelude::*;

@@ -37,5 +37,6 @@ pub mod unload;
 pub use ui_state::frame::{standing, writing};
 
 pub use dialogs::DialogsProps;
+pub use palette::Palette;
 pub use shell::Shell;
 pub use shortcuts::Shortcuts;

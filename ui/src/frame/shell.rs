@@ -15,7 +15,6 @@ use super::focus::use_focus_kept;
 use super::intake::{IntakeHandle, use_new_intake};
 use super::kept::KeptCalendar;
 use super::keyboard::use_keyboard;
-use super::palette::Palette;
 use super::persona::PersonaProvider;
 use super::routes::Routes;
 use super::sidebar::{Sidebar, use_collapsed};
@@ -211,16 +210,6 @@ fn Frame(props: &FrameProps) -> Html {
         let offers = props.offers.clone();
         use_effect_with((), move |()| super::commands::run_first(&offers));
     }
-    use_title_and_focus(t);
-    {
-        // a closed vault is the first thing to say, once, as soon as it is known and to whoever has gone nowhere yet
-        let (said, go, is_home) = (use_mut_ref(|| false), go.clone(), use_route::<Route>() == Some(Route::Today));
-        use_effect_with(program.vault, move |vault| {
-            if *vault != VaultState::Asking && !said.replace(true) && vault.needs_opening() && is_home {
-                go.emit(Route::Vault);
-            }
-        });
-    }
     let intake = use_new_intake();
     let has_dialog = dialogs.any_is_open() || intake.state().open;
     let leave = {
@@ -242,6 +231,7 @@ fn Frame(props: &FrameProps) -> Html {
                     <button type="button" class="btn" onclick={leave}>{ t.frame.sample_leave() }</button>
                 </aside>
             }
+            <RouteEffects />
             <div class={classes!("app", narrow.then_some("narrow"), collapsed.then_some("collapsed"), chat.is_open.then_some("with-ask"))}>
                 <Sidebar {collapsed} {toggle} {ask} asking={chat.is_open} />
                 <main class="main" id="screen" tabindex="-1"><crate::components::RemoteWarnings /><Routes /></main>
@@ -249,13 +239,28 @@ fn Frame(props: &FrameProps) -> Html {
             </div>
             <super::retained::RetainedHost />
             <DraftsCommand />
-            <Palette open={palette.is_open} onclose={palette.close} offers={props.offers.clone()} />
+            <Later wanted={palette.is_open} part={Part::Palette(palette.is_open, palette.close, props.offers.clone())} />
             <Later wanted=false part={Part::PlanWeekCommand} />
             <Later wanted={has_dialog} part={Part::Dialogs(Box::new(dialogs))} />
         </ContextProvider<IntakeHandle>>
         </ContextProvider<OpenResult>>
         </KeptCalendar>
     }
+}
+
+/// What follows the route. In [`Frame`] itself, it would render all of that again for every change of screen.
+#[component]
+fn RouteEffects() -> Html {
+    let (t, program, go) = (use_texts(), use_program(), use_go());
+    use_title_and_focus(t);
+    // a closed vault is the first thing to say, once, as soon as it is known and to whoever has gone nowhere yet
+    let (said, is_home) = (use_mut_ref(|| false), use_route::<Route>() == Some(Route::Today));
+    use_effect_with(program.vault, move |vault| {
+        if *vault != VaultState::Asking && !said.replace(true) && vault.needs_opening() && is_home {
+            go.emit(Route::Vault);
+        }
+    });
+    Html::default()
 }
 
 /// The title of the window names the screen; after a change of screen the focus is in it.

@@ -14,7 +14,7 @@ use super::focus::{KeptFocus, element_id};
 use super::list::ROW;
 use super::use_calendar;
 use crate::backend::call;
-use crate::components::{ErrorPanel, PostRow, Skeleton, VirtualList, use_rem};
+use crate::components::{ErrorPanel, Excerpt, PostRow, Skeleton, VirtualList, use_rem};
 use crate::events::use_events;
 use crate::frame::context::use_frame;
 use crate::state::current::{Order, Place};
@@ -182,7 +182,7 @@ pub fn Drafts(props: &DraftsProps) -> Html {
                         line={line.clone()}
                         personas={personas.clone()}
                         written=true
-                        excerpt=true
+                        excerpt={Some(html! { <Excerpt post={line.post} version={line.version} /> })}
                         onopen={onopen.reform(move |()| post)}
                         id={element_id(line.post)}
                         tabindex={if stop == Some(line.post) { "0" } else { "-1" }}

@@ -14,7 +14,7 @@ use super::focus::element_id;
 use super::grid::{Grid, Mark};
 use super::ideas::chip;
 use super::month::clock_mark;
-use crate::components::{PostRow, VirtualList, use_rem};
+use crate::components::{Excerpt, PostRow, VirtualList, use_rem};
 use crate::frame::context::{Clock, use_frame};
 use crate::state::current::Place;
 use crate::state::rows::Layout;
@@ -150,7 +150,7 @@ pub fn List(props: &ListProps) -> Html {
                                     onpick={grid.acts.pick.reform(move |shift| (post, shift))}
                                     onfocusin={grid.acts.selects(Place { post, day: day_of })}
                                     within_day=true
-                                    excerpt=true
+                                    excerpt={Some(html! { <Excerpt post={line.post} version={line.version} /> })}
                                     onopen={grid.acts.open.reform(move |()| post)}
                                 />
                             </ul>

@@ -1,0 +1,78 @@
+//! What a start costs, in counts that don't depend on the machine (ADR 200). `cargo xtask test` checks the first WASM file's size.
+
+use std::collections::BTreeSet;
+use std::process::Command;
+
+use serde_json::{Value, json};
+use testkit::until;
+use testkit::window::Window;
+
+use crate::desk::{Desk, PATIENCE, add_manual, create_post};
+
+/// The calls that the first screen waits for.
+const FIRST: [&str; 5] = ["get_program", "get_teams", "get_today", "list_accounts", "list_personas"];
+/// The other commands that it may call, without waiting for them.
+const OTHERS_MAX: usize = 10;
+
+fn texts(list: Value) -> BTreeSet<String> {
+    serde_json::from_value(list).unwrap()
+}
+
+#[test]
+fn today_needs_five_calls_and_one_file_of_code() {
+    let Some(desk) = Desk::new() else { return };
+    let window = desk.open_past_welcome();
+    create_post(&window, "Rye is back", &[add_manual(&window, "linkedin", "bakery")]);
+    // nothing else is ever answered
+    let source = format!(
+        "const pass = fetch; globalThis.called = []; \
+         globalThis.fetch = (url, ...rest) => {{ \
+           const name = `${{url}}`.split('/call/')[1]; \
+           if (name) called.push(name); \
+           return (name ? !{}.includes(name) : /(split|chunk)_\\w+\\.wasm/.test(url)) ? new Promise(() => {{}}) : pass(url, ...rest) }}",
+        json!(FIRST)
+    );
+    window.devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }));
+    window.devtools("Page.reload", &json!({}));
+
+    let called = until("Today is shown", PATIENCE, || {
+        let code = "return document.querySelector('.today .post-link') && globalThis.called?.includes('list_uploads') && called";
+        Some(window.script(code, &[])).filter(Value::is_array)
+    });
+    window.see("Rye is back");
+    assert_eq!(window.script("return document.querySelectorAll('.skeleton').length", &[]), 0);
+    let (first, others): (Vec<String>, Vec<String>) =
+        texts(called).into_iter().partition(|name| FIRST.contains(&&**name));
+    assert_eq!(first, FIRST);
+    assert!(others.len() <= OTHERS_MAX, "{others:?}");
+}
+
+fn loaded_groups(window: &Window) -> BTreeSet<String> {
+    let code =
+        "return performance.getEntriesByType('mark').flatMap(({ name }) => name.match(/^loaded (.+)/)?.[1] ?? [])";
+    texts(window.script(code, &[]))
+}
+
+#[test]
+fn the_shell_answers_those_calls_ahead_and_other_screens_load_on_intent() {
+    let Some(mut desk) = Desk::new() else { return };
+    let mut call = Command::new(testkit::programs::sendoff());
+    assert!(
+        call.arg("--profile").arg(desk.profile()).args(["call", "finish_welcome", "{}"]).status().unwrap().success()
+    );
+    desk.logs_everything();
+    let window = desk.open();
+    until("the calendar's code is loaded", PATIENCE, || loaded_groups(&window).contains("planning").then_some(()));
+    assert_eq!(Vec::from_iter(loaded_groups(&window)), ["planning", "today"]);
+
+    let logs = std::fs::read_dir(desk.profile().join("logs")).unwrap();
+    let log: String = logs.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()).collect();
+    let lines = log.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
+    // no page has the number 0
+    let ahead = lines.filter(|line| line["fields"]["caller"] == 0).map(|line| line["fields"]["command"].clone());
+    assert_eq!(Vec::from_iter(texts(ahead.collect())), FIRST);
+
+    let point = "document.querySelector('.side a[href=\"#/settings\"]').dispatchEvent(new Event('pointerover', { bubbles: true }))";
+    window.script(point, &[]);
+    until("the settings' code is loaded", PATIENCE, || loaded_groups(&window).contains("settings").then_some(()));
+}
