@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Context, Result};
-use serde_json::json;
+use serde_json::{Value, json};
 use testkit::model::ScriptedModel;
 use testkit::sites::Site;
 use testkit::window::key;
@@ -47,15 +47,20 @@ impl Shots {
         window.see_within("Here’s what Sendoff found", PATIENCE);
         self.take("website");
 
+        let made = window.call("renew_recovery_key", &json!({}));
+        window.call("confirm_recovery_key", &json!({ "key": made.get("key") }));
         window.show("#/accounts", READY);
         connect(window);
-        self.take("connect");
         window.find("//*[@id='choose-linkedin']").click();
         self.take("connect-ways");
         window.discard();
         window.show("#/settings/publishing", READY);
         self.take("publishing");
-        self.take_dialog("#/settings/data", "#backups", "backups");
+        // Settings > Your data would show a temporary folder behind the dialog
+        window.command("Backups: back up");
+        window.find("//*[@id='backup-folder']");
+        self.take("backups");
+        window.discard();
     }
 
     fn screens(&self) {
@@ -87,7 +92,10 @@ impl Shots {
         window.show("#/insights", ".insights");
         insights(window, "1", "metrics");
         self.take("insights");
-        self.take_dialog("#/insights", "#open-report", "report");
+        click(window, "#open-report");
+        window.see("Page 1 of");
+        self.take("report");
+        window.discard();
 
         window.show("#/inbox", ".inbox-card");
         window.find("//button[@class='inbox-open'][contains(., '4817')]").click();
@@ -98,14 +106,18 @@ impl Shots {
 
     fn writing(&self) -> Result<()> {
         let window = &self.window;
-        let post = window.richest_post("scheduled").context("the sample has no scheduled post")?;
-        window.show(&format!("#/compose/{post}"), "textarea");
+        // a draft like the first post in Approvals, which has three accounts
+        window.show("#/approvals", "#approve");
+        window.find("//*[self::a or self::button][contains(., 'Open in Compose')]").click();
+        window.find("//*[contains(@class, 'compose')]//textarea");
+        let post = window.script("return location.hash.split('/').pop()", &[]);
+        let stored = window.call("get_post", &json!({ "post": post }));
+        let launch = stored.pointer("/post/draft").context("the post has no draft")?;
+        self.open(launch);
         self.take("compose");
 
-        let persona = window.call("list_personas", &json!({})).pointer("/0/persona").cloned();
-        let persona = persona.context("the sample has no persona")?;
-        let account = persona.pointer("/text/accounts/0");
-        self.open_draft("Guji is here. It tastes of peach and jasmine.", persona.get("id"), account);
+        let text = "Guji is here. It tastes of peach and jasmine.";
+        self.open(&draft("", text, launch.get("persona"), launch.pointer("/targets/0/account")));
         window.press(&[key::CONTROL, "g"]);
         window.find("//img[@id='card-preview']");
         self.take("card");
@@ -118,7 +130,7 @@ impl Shots {
         let accounts = window.call("list_accounts", &json!({}));
         let mut accounts = accounts.as_array().into_iter().flatten().filter_map(|view| view.get("account"));
         let bluesky = accounts.find(|account| account.get("network").is_some_and(|network| network == "bluesky"));
-        self.open_draft(WORDY_POST, None, bluesky.and_then(|account| account.get("id")));
+        self.open(&draft("Brewing class", WORDY_POST, None, bluesky.and_then(|account| account.get("id"))));
         window.command("Assistant: Shorten");
         window.find("//*[@id='assistant-results']");
         window.script("document.getElementById('assistant').scrollIntoView({ block: 'end' })", &[]);
@@ -126,23 +138,12 @@ impl Shots {
         Ok(())
     }
 
-    fn open_draft(&self, text: &str, persona: Option<&serde_json::Value>, account: Option<&serde_json::Value>) {
-        let base = json!({ "parts": [{ "text": text, "images": [] }], "content_warning": "", "visibility": "public" });
-        let targets = json!([{ "account": account, "variant": null }]);
-        let draft = json!({ "title": "", "persona": persona, "base": base, "targets": targets });
+    fn open(&self, draft: &Value) {
         let made = self.window.call("create_post", &json!({ "draft": draft }));
-        let post = made.get("post").and_then(|post| post.as_str()).unwrap_or_default();
+        let post = made.get("post").and_then(Value::as_str).unwrap_or_default();
         // so that the editor that is waited for is this post's
         self.window.show("#/", ".bar h1");
         self.window.show(&format!("#/compose/{post}"), ".compose textarea");
-    }
-
-    fn take_dialog(&self, route: &str, button: &str, name: &str) {
-        self.window.show(route, button);
-        click(&self.window, button);
-        self.window.find("//dialog[@open]");
-        self.take(name);
-        self.window.discard();
     }
 
     fn take(&self, name: &str) {
@@ -153,4 +154,9 @@ impl Shots {
         self.window.settle();
         save(&self.folder.join(format!("{name}.png")), &self.window.picture());
     }
+}
+
+fn draft(title: &str, text: &str, persona: Option<&Value>, account: Option<&Value>) -> Value {
+    let base = json!({ "parts": [{ "text": text, "images": [] }], "content_warning": "", "visibility": "public" });
+    json!({ "title": title, "persona": persona, "base": base, "targets": [{ "account": account, "variant": null }] })
 }
