@@ -416,8 +416,8 @@ fn waiting_in(series: SeriesId) -> Select<row::Entity> {
         .select_only()
         .columns([row::Column::Id, row::Column::DueAt])
         .filter(row::Column::Series.eq(series.to_string()))
-        .filter(row::Column::Deleted.eq(false))
         // a series is a small part of all posts, a state a large one: `+` keeps the planner to the first
+        .filter(Expr::cust("+\"post\".\"deleted\" = 0"))
         .filter(Expr::cust_with_values("+\"post\".\"status\" IN (?, ?, ?, ?, ?)", waiting))
         .filter(row::Column::DueAt.is_not_null())
         .order_by_asc(row::Column::DueAt)
