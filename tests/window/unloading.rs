@@ -10,8 +10,8 @@ use testkit::{BlueskyPerson, suite, until};
 use crate::desk::{Desk, PATIENCE, signed_up};
 use crate::in_background::schedule;
 
-/// 80 MB.
-const IN_THE_TRAY_KB: u64 = 78_125;
+/// In the tray. Unlike PSS, it hardly depends on the build's profile or on other programs.
+const ANONYMOUS_KB: u64 = 50_000;
 
 #[test]
 fn a_closed_window_is_unloaded_and_comes_back_on_the_same_screen() {
@@ -31,14 +31,15 @@ fn a_closed_window_is_unloaded_and_comes_back_on_the_same_screen() {
     until("the window has moved", PATIENCE, || (window.script("return screenX", &[]) == place.0).then_some(()));
     let words = format!("From the tray {}", testkit::people::unique());
     schedule(&window, &account, &words, 80);
+    let size = |name: &str, field: &str| window.kilobytes_of(name, field).pop();
+    let code = size("sendoff-desktop", "RssFile:").unwrap();
+    assert!(size("WebKitNetwork", "VmRSS:").is_some());
     screen.press_the_cross();
     until("the window is destroyed", Duration::from_secs(90), || screen.place().is_none().then_some(()));
-    until("one small process is left", PATIENCE, || {
-        let processes = window.memory();
-        let is_ours = |name: &str| name.starts_with("WebKit") || name == "sendoff-desktop";
-        let sizes: Vec<u64> = processes.iter().filter(|(name, _)| is_ours(name)).map(|(_, size)| *size).collect();
-        matches!(sizes[..], [size] if size <= IN_THE_TRAY_KB).then_some(())
-    });
+    until("the network process has ended", PATIENCE, || size("WebKitNetwork", "VmRSS:").is_none().then_some(()));
+    until("the code is unmapped", PATIENCE, || size("sendoff-desktop", "RssFile:").filter(|now| *now < code / 2));
+    let anonymous = size("sendoff-desktop", "RssAnon:").unwrap();
+    assert!(anonymous <= ANONYMOUS_KB, "{anonymous} kB");
     until("the post is on the server", Duration::from_secs(60), || (ben.posts_with(&words).len() == 1).then_some(()));
 
     choose_in_the_tray("Open Sendoff", PATIENCE);

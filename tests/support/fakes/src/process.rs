@@ -94,17 +94,14 @@ impl Process {
         String::from_utf8_lossy(&std::fs::read(path).expect("it runs")).split('\0').map(str::to_owned).collect()
     }
 
-    /// The name and proportional set size, in kB, of each program that it has started.
+    /// A size from `/proc/PID/status`, such as `RssAnon:`, of each program of that name in its group.
     #[cfg(unix)]
-    pub fn memory_of_others(&self) -> Vec<(String, u64)> {
-        let size = |id: Pid| {
-            let sizes = fs::read_to_string(format!("/proc/{}/smaps_rollup", id.as_raw_nonzero())).ok()?;
-            sizes.lines().find_map(|line| line.strip_prefix("Pss:"))?.trim_end_matches("kB").trim().parse().ok()
+    pub fn kilobytes_of(&self, name: &str, field: &str) -> Vec<u64> {
+        let size = |one: Member| {
+            let status = fs::read_to_string(format!("/proc/{}/status", one.id.as_raw_nonzero())).ok()?;
+            status.lines().find_map(|line| line.strip_prefix(field))?.trim_end_matches("kB").trim().parse().ok()
         };
-        members(self.pid())
-            .filter(|one| one.id != self.pid())
-            .filter_map(|one| Some((one.name, size(one.id)?)))
-            .collect()
+        members(self.pid()).filter(|one| one.name.starts_with(name)).filter_map(size).collect()
     }
 
     #[cfg(unix)]

@@ -129,9 +129,9 @@ impl Window {
         self.driver.kill_only("WebKitWebProcess");
     }
 
-    /// The name and proportional set size, in kB, of each of the program's processes.
-    pub fn memory(&self) -> Vec<(String, u64)> {
-        self.driver.memory_of_others()
+    /// A size from `/proc/PID/status`, such as `RssAnon:`, of each of the program's processes whose name starts like this.
+    pub fn kilobytes_of(&self, name: &str, field: &str) -> Vec<u64> {
+        self.driver.kilobytes_of(name, field)
     }
 
     /// The environment of the page's process.
