@@ -1,10 +1,13 @@
 //! Runs `steps.txt`, whose first lines explain its form.
 
 use std::collections::BTreeMap;
+use std::net::TcpListener;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
+use testkit::process::Process;
+use testkit::scripted::{Response, answer_once};
 use testkit::{BlueskyPerson, Pds, picture};
 
 use crate::release::{Release, fixtures, output};
@@ -15,7 +18,7 @@ const DAY_S: i64 = 24 * 60 * 60;
 /// Fills the release's folders and facts. Returns the requests whose replies are to be recorded, by the kind of their file.
 pub fn run(release: &mut Release, pds: &Pds, script: &str) -> BTreeMap<String, Vec<Value>> {
     let mut known = given(release, pds);
-    let mut server = Some(release.serve(release.port()));
+    let mut server: Option<Process> = None;
     let (mut profile, mut without, mut questions) = (String::new(), Value::Null, BTreeMap::<_, Vec<_>>::new());
     let script = script.replace("\n ", " ");
     for line in script.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
@@ -45,7 +48,12 @@ pub fn run(release: &mut Release, pds: &Pds, script: &str) -> BTreeMap<String, V
                 }
             }
             ["sign_in"] => sign_in(release, &profile, body, &passphrase),
+            ["start_server"] => server = Some(release.serve(release.port())),
             ["stop_server"] => assert!(server.take().unwrap().end().success()),
+            ["stand_in"] => {
+                let socket = TcpListener::bind(("127.0.0.1", release.port())).unwrap();
+                std::thread::spawn(move || answer_once(&socket, Response::new(200, body)));
+            }
             [name, "=", command] => known[name] = call(command),
             [command] => drop(call(command)),
             _ => panic!("{line}: not a step"),
