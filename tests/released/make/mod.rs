@@ -14,8 +14,8 @@ use crate::release::{self, Release, UNRELEASED, fixtures, output};
 use crate::{rest, team};
 
 const FIRST_PORT: usize = 4580;
-/// What the programs leave behind that isn't stored data.
-const LEFTOVERS: [&str; 5] = [".lock", "-shm", "logs", "exports", "home"];
+/// How the names end of what the tests don't need. `backups` has the automatic copies of a database.
+const LEFTOVERS: [&str; 6] = [".lock", "-shm", "backups", "logs", "exports", "home"];
 
 #[test]
 #[ignore = "run by `cargo xtask fixtures`"]
@@ -93,7 +93,8 @@ fn leave_out(value: &mut Value, names: &Value) {
 fn remove_leftovers(folder: &Path) {
     for entry in fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();
-        match (LEFTOVERS.iter().any(|end| path.to_string_lossy().ends_with(end)), path.is_dir()) {
+        let is_empty = path.is_file() && fs::metadata(&path).unwrap().len() == 0;
+        match (is_empty || LEFTOVERS.iter().any(|end| path.to_string_lossy().ends_with(end)), path.is_dir()) {
             (true, true) => fs::remove_dir_all(path).unwrap(),
             (true, false) => fs::remove_file(path).unwrap(),
             (false, true) => remove_leftovers(&path),
