@@ -39,9 +39,10 @@ fn a_letter_is_painted_before_the_rest_of_the_editor_renders() {
     window.show(&format!("#/compose/{}", post.as_str().unwrap()), ".pv-text");
     let letter = "const field = one('textarea'), shows = (selector) => one(selector).textContent.includes(field.value); \
         field.focus(); field.setSelectionRange(99, 99); await rest(); const before = renderCount(); \
-        document.execCommand('insertText', false, 'a'); await microtasks();";
+        document.execCommand('insertText', false, 'a');";
 
-    let first = lowest(&window, &format!("{letter} return shows('.mirror') && renderCount() - before"));
+    let first =
+        lowest(&window, &format!("{letter} await microtasks(); return shows('.mirror') && renderCount() - before"));
     assert_eq!(first, BEFORE_THE_LETTER);
     let all = lowest(&window, &format!("{letter} await until(() => shows('.pv-text')); return renderCount() - before"));
     assert!(all <= FOR_A_LETTER, "{all} components were rendered for a letter");
@@ -75,7 +76,7 @@ fn a_month_that_was_shown_is_not_built_again() {
 
     // the kept days follow what changed meanwhile, and act on the screen that shows them now
     window.show("#/", ".today");
-    change_settings(&window, |settings| settings["language"] = json!("de"));
+    change_settings(&window, |settings| settings["language"] = json!("german"));
     window.show("#/calendar", ".day[aria-label^='Montag']");
     window.find("//*[contains(@class, 'day')]/a[contains(@class, 'ev')]").click();
     window.find("//*[@id='calendar-panel']//textarea");
