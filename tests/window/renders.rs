@@ -7,9 +7,9 @@ use crate::desk::{Desk, add_manual, change_settings, create_post};
 
 /// Components rendered before the frame that shows a letter, and until the preview shows it too.
 const BEFORE_THE_LETTER: u64 = 1;
-const FOR_A_LETTER: u64 = 30;
+const FOR_A_LETTER: u64 = 22;
 /// Components rendered from Today to a month that was shown before.
-const FOR_A_VISIT: u64 = 120;
+const FOR_A_VISIT: u64 = 60;
 const ELEMENTS_IN_A_MONTH: u64 = 800;
 
 const HELPERS: &str = "const pause = (ms) => new Promise((go) => setTimeout(go, ms)); \

@@ -5,10 +5,12 @@
 
 use std::cell::RefCell;
 
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::context::use_program;
 use super::persona::use_persona;
+use crate::platform;
 
 thread_local! {
     static HOST: RefCell<Option<(NodeRef, UseStateSetter<Html>)>> = const { RefCell::new(None) };
@@ -43,4 +45,38 @@ pub fn Retained(props: &Props) -> Html {
     let Some((node, content)) = host else { return props.children.clone() };
     content.set(props.children.clone());
     Html::VRef(node)
+}
+
+#[derive(Properties, PartialEq)]
+pub struct UnmountLaterProps {
+    pub content: Option<Html>,
+}
+
+/// Takes its content out of the page at once, and unmounts it after the frame that shows what comes instead.
+/// Only for a screen that does nothing when it is left.
+#[component]
+pub fn UnmountLater(props: &UnmountLaterProps) -> Html {
+    let (node, redraw) = (use_node_ref(), use_force_update());
+    // each stay gets an element of its own
+    let stay = use_mut_ref(|| (0_u32, None::<Html>));
+    let was_shown = use_mut_ref(|| false).replace(props.content.is_some());
+    if let Some(content) = &props.content {
+        let key = stay.borrow().0.wrapping_add(u32::from(!was_shown));
+        stay.replace((key, Some(content.clone())));
+    } else if was_shown {
+        node.cast::<Element>().iter().for_each(Element::remove);
+        let (stay, left) = (stay.clone(), stay.borrow().0);
+        platform::after_frame(move || {
+            if stay.borrow().0 == left {
+                stay.replace((left, None));
+                redraw.force_update();
+            }
+        });
+    }
+    let (key, content) = stay.borrow().clone();
+    html! {
+        <div class="retained">
+            if let Some(content) = content { <div {key} class="retained" ref={node}>{ content }</div> }
+        </div>
+    }
 }

@@ -3,6 +3,7 @@ use yew_router::prelude::*;
 
 use super::navigation::Tabs;
 use super::persona::PerPersona;
+use super::retained::UnmountLater;
 use super::unassigned::UnassignedNotice;
 use crate::components::{Bar, Empty, Icon, Skeleton, To};
 use crate::i18n::use_texts;
@@ -27,10 +28,13 @@ pub fn Routes() -> Html {
     }
     // these hold unsaved text, or ignore the persona
     let keep = matches!(section, Route::Compose | Route::Post { .. } | Route::Personas | Route::Website | Route::Help);
+    let screen = html! { <PerPersona {keep}>{ screen }</PerPersona> };
+    let is_first = matches!(route, Route::Today | Route::Welcome);
     html! {
         <>
             if !matches!(section, Route::Personas | Route::Website | Route::Help) { <UnassignedNotice /> }
-            <PerPersona {keep}>{ screen }</PerPersona>
+            <UnmountLater content={is_first.then(|| screen.clone())} />
+            if !is_first { { screen } }
         </>
     }
 }
