@@ -298,7 +298,7 @@ impl Sheet {
         if self.is_idle() && self.leaving.borrow_mut().confirms_now(status) {
             return self.tell(Event::Asked(Act::SignOff));
         }
-        if !self.typing.is_editing() {
+        if !self.typing.is_postponing() {
             self.notify();
         }
         writing::tell(standing(), flush);
@@ -428,6 +428,8 @@ impl Sheet {
             };
             if matches!(event, Event::Wrote(Ok(_))) {
                 sheet.saved_at.set(Some(platform::now()));
+                // an earlier letter's answer doesn't hold up the frame of the latest one
+                return sheet.typing.postponing(|| sheet.tell(event));
             }
             sheet.tell(event);
         });

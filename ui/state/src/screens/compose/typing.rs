@@ -13,7 +13,7 @@ use crate::platform;
 /// The letters of an open draft that only their fields show so far.
 #[derive(Default)]
 pub(super) struct Typing {
-    is_editing: Cell<bool>,
+    is_postponing: Cell<bool>,
     /// Called once the editor has heard of them.
     waiting: RefCell<Vec<Callback<()>>>,
 }
@@ -24,13 +24,18 @@ impl Typing {
             platform::after_frame(move || catch_up.emit(()));
         }
         self.waiting.borrow_mut().push(caught_up);
-        self.is_editing.set(true);
-        edit();
-        self.is_editing.set(false);
+        self.postponing(edit);
     }
 
-    pub(super) fn is_editing(&self) -> bool {
-        self.is_editing.get()
+    /// Runs a change that the editor hears of together with the waiting letters, if there are any.
+    pub(super) fn postponing(&self, change: impl FnOnce()) {
+        self.is_postponing.set(self.is_ahead());
+        change();
+        self.is_postponing.set(false);
+    }
+
+    pub(super) fn is_postponing(&self) -> bool {
+        self.is_postponing.get()
     }
 
     pub(super) fn is_ahead(&self) -> bool {
