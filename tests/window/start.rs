@@ -62,8 +62,8 @@ fn the_shell_answers_those_calls_ahead_and_other_screens_load_on_intent() {
     );
     desk.logs_everything();
     let window = desk.open();
-    until("the calendar's code is loaded", PATIENCE, || loaded_groups(&window).contains("planning").then_some(()));
-    assert_eq!(Vec::from_iter(loaded_groups(&window)), ["planning", "today"]);
+    until("the calendar's code is loaded", PATIENCE, || loaded_groups(&window).contains("calendar").then_some(()));
+    assert_eq!(Vec::from_iter(loaded_groups(&window)), ["calendar", "today"]);
 
     let logs = std::fs::read_dir(desk.profile().join("logs")).unwrap();
     let log: String = logs.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()).collect();

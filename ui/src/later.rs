@@ -23,7 +23,7 @@ use crate::state::browser::is_in_browser;
 
 /// The rest of Today waits this long for the first screen.
 const REST_OF_TODAY_MS: u32 = 100;
-/// The calendar and Compose wait this long for the rest of Today.
+/// What is loaded ahead waits this long, so that what the user asked for comes first.
 const AHEAD_MS: u32 = 500;
 
 thread_local! {
@@ -52,21 +52,28 @@ async fn load(group: Group) -> bool {
     is_there
 }
 
-/// Loads the calendar and Compose after the first screen, and any other screen when the pointer or the focus reaches a link to it.
+/// Loads the calendar after the first screen, Compose after the first key or click, and any screen when the pointer or the focus
+/// reaches a link to it.
 #[hook]
 pub fn use_loading_ahead() {
     use_effect_with((), |()| {
-        spawn_local(async {
-            TimeoutFuture::new(AHEAD_MS).await;
-            // a tab outlives the program that serves it
-            let groups = if is_in_browser() { Group::ALL } else { &[Group::Planning] };
-            for group in groups {
-                load(*group).await;
-            }
+        // a tab outlives the program that serves it
+        load_ahead(if is_in_browser() { Group::ALL } else { &[Group::Calendar] });
+        let listeners = platform::document().map(|document| {
+            let used = |name: &'static str| EventListener::once(&document, name, |_| load_ahead(&[Group::Compose]));
+            let reached = |name: &'static str| EventListener::new(&document, name, load_linked);
+            [used("keydown"), used("click"), reached("pointerover"), reached("focusin")]
         });
-        let listeners = platform::document()
-            .map(|document| ["pointerover", "focusin"].map(|name| EventListener::new(&document, name, load_linked)));
         move || drop(listeners)
+    });
+}
+
+fn load_ahead(groups: &'static [Group]) {
+    spawn_local(async move {
+        TimeoutFuture::new(AHEAD_MS).await;
+        for group in groups {
+            load(*group).await;
+        }
     });
 }
 
@@ -79,8 +86,10 @@ fn load_linked(event: &Event) {
 }
 
 fn linked_group(event: &Event) -> Option<Group> {
-    let link = event.target()?.dyn_into::<Element>().ok()?.closest("a[href^='#/']").ok()??;
-    let route = Route::recognize(link.get_attribute("href")?.strip_prefix('#')?)?;
+    let link = event.target()?.dyn_into::<Element>().ok()?.closest("a[href^='#/'], .side .new").ok()??;
+    // "New post" is a button
+    let Some(address) = link.get_attribute("href") else { return Some(Group::Compose) };
+    let route = Route::recognize(address.strip_prefix('#')?)?;
     Some(Group::of(&Part::Screen(route)))
 }
 

@@ -5,6 +5,7 @@
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 
+use domain::id::PostId;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 use yew::prelude::*;
 
@@ -14,6 +15,7 @@ use crate::frame::{DialogsProps, Palette, Shortcuts};
 use crate::route::Route;
 use crate::screens;
 use crate::screens::backup::{BackupNotice, BackupsDialog};
+use crate::screens::compose::Host;
 use crate::screens::contacts::ContactsDialog;
 use crate::screens::export::{EverythingDialog, ExportDialog};
 use crate::screens::import::ImportDialog;
@@ -30,6 +32,8 @@ use crate::screens::trash::TrashDialog;
 #[derive(Clone, PartialEq)]
 pub enum Part {
     Screen(Route),
+    /// The editor beside the calendar, and the post that it starts with.
+    Editor(Option<PostId>, Host),
     Welcome,
     /// Creates the vault, then calls back.
     VaultSetup(Callback<()>),
@@ -148,7 +152,7 @@ groups! {
         Part::StartError(props) => html! { <StartError ..props /> },
         Part::Screen(Route::Vault) => html! { <screens::vault::VaultScreen /> },
     }
-    Review in review on planning {
+    Review in review on compose {
         Part::Screen(Route::Inbox) => html! { <screens::inbox::InboxScreen /> },
         Part::Screen(Route::Approvals) => html! { <screens::approvals::ApprovalsScreen /> },
         Part::Screen(Route::Ideas) => html! { <screens::ideas::IdeasScreen /> },
@@ -159,18 +163,21 @@ groups! {
         Part::Screen(Route::Post { post }) if post.is_repost() => html! { <screens::reposts::RepostScreen {post} /> },
         Part::Screen(Route::Post { post }) if post.is_reply() => html! { <screens::inbox::OpenReply {post} /> },
     }
-    Planning in planning on today {
+    Calendar in calendar on today {
         Part::Screen(Route::Calendar) => html! { <screens::calendar::CalendarScreen /> },
+    }
+    Compose in compose on calendar {
+        Part::Editor(post, host) => html! { <screens::compose::HostedEditor {post} {host} /> },
         Part::Screen(Route::Compose) => html! { <screens::compose::ComposeScreen /> },
         Part::Screen(Route::Post { post }) => html! { <screens::compose::ComposeScreen post={Some(post)} /> },
     }
-    Insights in insights on planning {
+    Insights in insights on compose {
         Part::Screen(Route::Insights) => html! { <screens::insights::InsightsScreen /> },
         Part::Screen(Route::Trends) => html! { <screens::trends::TrendsScreen /> },
         Part::Screen(Route::Listening) => html! { <screens::listening::ListeningScreen /> },
         Part::Screen(Route::Automations) => html! { <screens::automations::AutomationsScreen /> },
     }
-    Settings in settings on planning {
+    Settings in settings on compose {
         Part::Screen(Route::Accounts) => html! { <screens::accounts::AccountsScreen /> },
         Part::Screen(
             tab @ (Route::Personas | Route::Audiences | Route::Facts | Route::Queues | Route::Brand | Route::Shared)
@@ -197,7 +204,7 @@ groups! {
         Part::Screen(Route::Plan) => html! { <screens::plan::PlanScreen /> },
         Part::Screen(Route::Plugins) => html! { <screens::plugins::PluginsScreen /> },
     }
-    Dialogs in dialogs on planning {
+    Dialogs in dialogs on compose {
         Part::Screen(Route::Help) => html! { <screens::help::HelpScreen /> },
         Part::Ask(open, onclose) => html! { <screens::ask::AskPanel {open} {onclose} /> },
         Part::Dialogs(props) => html! { <Dialogs ..*props /> },

@@ -15,7 +15,7 @@ use crate::machine::{self, Usage};
 use crate::{POSTS, Times, drawn_alike, heading, row};
 
 const ROUNDS: usize = 2;
-/// The code of the calendar and Compose, the tray and the dictionaries are loaded by then.
+/// The calendar's code, the tray and the dictionaries are loaded by then.
 const SETTLE: Duration = Duration::from_secs(8);
 /// A closed window is unloaded after a minute.
 const UNLOAD: Duration = Duration::from_secs(65);

@@ -21,9 +21,10 @@ use crate::components::use_steady;
 use crate::frame::context::use_frame;
 use crate::frame::type_ahead;
 use crate::i18n::use_texts;
+use crate::later::{Later, Part};
 use crate::platform;
 use crate::screens::compose::desk::{Sheet, wish_for};
-use crate::screens::compose::{Host, HostedEditor, Scheduled, Wish, wish};
+use crate::screens::compose::{Host, Scheduled, Wish, wish};
 use crate::screens::week_plan::use_chosen_time;
 use crate::state::calendar::Action;
 use crate::state::current::Place;
@@ -221,7 +222,7 @@ pub fn EditorPanel(props: &Props) -> Html {
     };
     html! {
         <section id={PANEL} class="calendar-panel" tabindex="-1" aria-label={t.planner.panel()} {onkeydown}>
-            <HostedEditor key={opened.key} post={opened.first} {host} />
+            <Later key={opened.key} part={Part::Editor(opened.first, host)} />
         </section>
     }
 }
