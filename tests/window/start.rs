@@ -58,12 +58,20 @@ fn the_shell_answers_those_calls_ahead_and_other_screens_load_on_intent() {
     let Some(mut desk) = Desk::new() else { return };
     let mut call = Command::new(testkit::programs::sendoff());
     assert!(
-        call.arg("--profile").arg(desk.profile()).args(["call", "finish_welcome", "{}"]).status().unwrap().success()
+        call.arg("--profile")
+            .arg(desk.profile())
+            .args(["call", "finish_welcome", "{}"])
+            .output()
+            .unwrap()
+            .status
+            .success()
     );
     desk.logs_everything();
     let window = desk.open();
-    until("the calendar's code is loaded", PATIENCE, || loaded_groups(&window).contains("calendar").then_some(()));
-    assert_eq!(Vec::from_iter(loaded_groups(&window)), ["calendar", "today"]);
+    // the interface's development build takes long to compile on a busy machine
+    let unasked =
+        until("two groups are loaded", 3 * PATIENCE, || Some(loaded_groups(&window)).filter(|all| all.len() > 1));
+    assert_eq!(Vec::from_iter(unasked), ["calendar", "today"]);
 
     let logs = std::fs::read_dir(desk.profile().join("logs")).unwrap();
     let log: String = logs.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()).collect();
@@ -74,5 +82,5 @@ fn the_shell_answers_those_calls_ahead_and_other_screens_load_on_intent() {
 
     let point = "document.querySelector('.side a[href=\"#/settings\"]').dispatchEvent(new Event('pointerover', { bubbles: true }))";
     window.script(point, &[]);
-    until("the settings' code is loaded", PATIENCE, || loaded_groups(&window).contains("settings").then_some(()));
+    until("the settings' code is loaded", 3 * PATIENCE, || loaded_groups(&window).contains("settings").then_some(()));
 }

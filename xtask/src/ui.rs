@@ -46,7 +46,7 @@ impl Profile {
     fn first_file_max(self) -> Option<usize> {
         match self {
             Self::Release => Some(3_500),
-            Self::Quick => Some(6_500),
+            Self::Quick => Some(6_300),
             Self::Dev => None,
         }
     }
