@@ -20,7 +20,7 @@ fn an_edited_post_stays_scheduled_and_quitting_warns_of_it() {
     // all keys in one go, without waiting for the editor
     window.type_at_once(&[], &format!("c{TEXT}"));
     let id = until("the post is saved whole", PATIENCE, || {
-        let draft = window.call("get_today", &json!({}))["drafts"][0].take();
+        let draft = window.call("get_today", &json!({}))["drafts"][0].clone();
         (draft["title"] == TEXT).then(|| draft["post"].clone())
     });
     let post = || window.call("get_post", &json!({ "post": id }))["post"].take();
