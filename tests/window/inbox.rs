@@ -57,7 +57,7 @@ fn send(window: &Window, text: &str) {
 }
 
 fn conversation(window: &Window, words: &str) -> Value {
-    window.call("list_conversations", &json!({ "search": words }))["conversations"][0].take()
+    window.call("list_conversations", &json!({ "search": words }))["conversations"][0].clone()
 }
 
 fn until_all_sent(window: &Window) {
