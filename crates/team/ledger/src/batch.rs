@@ -50,6 +50,11 @@ impl Kept {
         (self.epoch, self.seq, self.chain) == (head.epoch, head.seq, head.chain)
     }
 
+    /// Whether it knew a head, and somebody else has written since.
+    pub(crate) fn is_behind(&self, head: &Head) -> bool {
+        (1..head.seq).contains(&self.seq)
+    }
+
     /// If somebody else has written since: these records as they were. They only serve to guess what the rules will ask for.
     pub(crate) fn outdated(&self, head: &Head, keys: impl Iterator<Item = Key>) -> Option<WorkingSet> {
         if self.is_of(head) {

@@ -273,6 +273,7 @@ pub(crate) async fn serve(shared: Shared, organisation: OrganisationId, mut mail
         if taken.is_empty() {
             continue;
         }
+        let has_rival = begun.as_ref().is_ok_and(|tx| kept.is_behind(tx.head()));
         // what was kept is gone unless this is committed
         let done = attempt(&shared, organisation, begun, &queue, &taken, std::mem::take(&mut kept)).await;
         if mode == Mode::Locked {
@@ -281,6 +282,9 @@ pub(crate) async fn serve(shared: Shared, organisation: OrganisationId, mut mail
             // all of them still wait
             mode = if mode == Mode::Optimistic { Mode::InTurn } else { Mode::Locked };
             continue;
+        } else if has_rival {
+            // a server that always wins would otherwise go on overtaking the other's turns
+            mode = Mode::InTurn;
         }
         let there = !matches!(done, Err(StoreError::Unknown));
         kept = tell(&shared, organisation, &mut queue, &taken, done);
