@@ -13,7 +13,7 @@ use crate::team::Team;
 use crate::{number, seed};
 
 /// Kills in the default and the full suite.
-const KILLS: (u64, u64) = (60, 600);
+const KILLS: (u64, u64) = (60, 2_000);
 /// Teams that are served beside each other: while one waits for the disk, another one computes.
 const LANES: u64 = 4;
 /// After so many kills a new team begins, so that looking at everything does not become longer and longer.

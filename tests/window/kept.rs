@@ -131,8 +131,7 @@ fn a_program_that_is_killed_while_ada_types_has_lost_a_quarter_of_a_second_at_mo
     drop(window);
     // killed at once, then after pauses around the bound
     for (keys, pause) in [(12, Duration::ZERO), (31, LOST_AT_MOST / 2), (63, LOST_AT_MOST)] {
-        // a busy machine stalls one round now and then; a program that saves late does so the second time too
-        assert!((0..2).any(|_| is_saved_in_time(&desk, keys, pause)), "{keys} keys, killed after {pause:?}");
+        assert!(is_saved_in_time(&desk, keys, pause), "{keys} keys, killed after {pause:?}");
     }
 }
 
