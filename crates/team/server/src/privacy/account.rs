@@ -136,18 +136,17 @@ pub(crate) async fn erase_account(
     check_password(&app, &signed, from, request.password).await?;
     let going = going_along(&app, person).await?;
 
+    let mut erasures: Vec<_> = going.iter().map(|org| (Kind::Organisation, org.uuid())).collect();
+    erasures.push((if request.keep_content { Kind::PersonKeepingContent } else { Kind::Person }, person.uuid()));
     let mut tx = app.database.write().await?;
-    for org in going {
-        jobs::queue(&mut tx, &app, Kind::Organisation, org.uuid()).await?;
-    }
-    let kind = if request.keep_content { Kind::PersonKeepingContent } else { Kind::Person };
-    jobs::queue(&mut tx, &app, kind, person.uuid()).await?;
+    let claimed = jobs::queue_and_claim(&mut tx, &app, &erasures).await?;
     end::of_person(&mut tx, person, None, Why::Disabled, app.clock.millis()).await?;
     tx.commit().await?;
 
     // a task of its own, so that it goes on if the client hangs up
     let worker = app.clone();
-    let erasing = tokio::spawn(async move { super::log_failure("erasing", Box::pin(jobs::run_due(&worker)).await) });
+    let erasing =
+        tokio::spawn(async move { super::log_failure("erasing", Box::pin(jobs::run_due(&worker, claimed)).await) });
     let _ = tokio::time::timeout(WAIT, erasing).await;
     let sql = "SELECT count(*) FROM erasure WHERE id = $1 AND due_at IS NOT NULL";
     let mut tx = app.database.read().await?;

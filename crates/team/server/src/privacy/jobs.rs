@@ -44,6 +44,21 @@ pub(super) async fn queue(tx: &mut Tx, app: &App, kind: Kind, id: Uuid) -> Resul
     Ok(())
 }
 
+/// Queues erasures, and claims those that nobody is working on. Otherwise the housekeeping could take one before the caller
+/// does, or start a person's while their organisation's is under way.
+pub(super) async fn queue_and_claim(tx: &mut Tx, app: &App, jobs: &[(Kind, Uuid)]) -> Result<Vec<(Kind, Uuid)>, Error> {
+    let mut claimed = Vec::new();
+    for &(kind, id) in jobs {
+        queue(tx, app, kind, id).await?;
+        let now = app.clock.millis();
+        let sql = "UPDATE erasure SET due_at = $1 WHERE due_at <= $2 AND id = $3 AND kind = $4";
+        if tx.execute(sql, &[&now.saturating_add(CLAIM_MS), &now, &id, &kind.text()]).await? == 1 {
+            claimed.push((kind, id));
+        }
+    }
+    Ok(claimed)
+}
+
 pub(super) async fn has(tx: &mut Tx, kind: Kind, id: Uuid) -> Result<bool, sqlx::Error> {
     Ok(tx.count("SELECT count(*) FROM erasure WHERE id = $1 AND kind = $2", &[&id, &kind.text()]).await? > 0)
 }
@@ -90,7 +105,11 @@ async fn run(app: &App, kind: Kind, id: Uuid) -> Result<(), Error> {
     Ok(())
 }
 
-pub(super) async fn run_due(app: &App) -> Result<(), Error> {
+/// Runs the erasures that the caller has claimed, in their order, and then all that are due.
+pub(super) async fn run_due(app: &App, claimed: Vec<(Kind, Uuid)>) -> Result<(), Error> {
+    for (kind, id) in claimed {
+        super::log_failure("an erasure", run(app, kind, id).await);
+    }
     while let Some((id, kind)) = claim(app).await? {
         // a newer server's kind is left to that server
         if let Some(kind) = Kind::read(&kind) {

@@ -65,7 +65,7 @@ fn log_failure(what: &str, done: Result<(), Error>) {
 /// The hourly work: deletions whose grace period is over, unfinished erasures, retention, and the sweep of files.
 pub(crate) async fn run(app: &App) {
     log_failure("starting due deletions", organisation::start_due(app).await);
-    log_failure("erasing", Box::pin(jobs::run_due(app)).await);
+    log_failure("erasing", Box::pin(jobs::run_due(app, Vec::new())).await);
     log_failure("applying retention", Box::pin(retention::run_due(app)).await);
     log_failure("sweeping files", crate::media::sweep::unmentioned(app).await);
 }

@@ -332,15 +332,27 @@ async fn a_restored_database_is_erased_again() {
     stage.stop().await;
     copy(&data, backup.path());
     let mut stage = stage.restart(|_| {}).await;
-    // 202 if the housekeeping that follows a start claims the erasure first
-    assert!(matches!(erases(&stage, &ben, false).await.0, 202 | 204));
+    assert_eq!(erases(&stage, &ben, false).await.0, 204);
     let done = "SELECT count(*) FROM erasure WHERE due_at IS NULL";
-    until("the erasure is complete", async || (stage.count(done).await == 1).then_some(())).await;
+    assert_eq!(stage.count(done).await, 1);
     stage.stop().await;
     copy(backup.path(), &data);
     let stage = stage.restart(|_| {}).await;
     until("the erasure is repeated", async || (stage.count(done).await == 1).then_some(())).await;
     assert!(!dump(&stage).await.contains("quastenflosser"));
+}
+
+#[tokio::test]
+async fn housekeeping_cannot_take_an_erasure_from_its_request() {
+    let stage = Stage::new(Store::Sqlite).await;
+    let Some(ada) = stage.register(&address("ada"), PASSWORD).await else { return };
+    found(&stage, &ada).await;
+    // as if the housekeeping claimed every erasure at the moment when the request has stored it
+    let sql = "CREATE TRIGGER claims AFTER UPDATE OF ended_at ON session \
+               BEGIN UPDATE erasure SET due_at = due_at + 1800000 WHERE due_at = requested_at; END";
+    stage.execute(sql).await;
+    assert_eq!(erases(&stage, &ada, false).await.0, 204);
+    assert_eq!(stage.count("SELECT count(*) FROM erasure WHERE due_at IS NULL").await, 2, "with her organisation");
 }
 
 /// Moves the server's clock, does the hourly work, and signs Ada in again.
