@@ -15,12 +15,13 @@ use crate::shell::Shell;
 /// Answers one call. An unknown command gets an error too, so this is always `true`.
 pub fn handle(invoke: Invoke<Wry>) -> bool {
     let Invoke { message, resolver, .. } = invoke;
-    let call = match message.payload() {
-        InvokeBody::Json(payload) => Call::read(message.command(), payload),
-        InvokeBody::Raw(_) => Err(bridge::malformed()),
+    let app = message.webview_ref().app_handle();
+    let payload = match message.payload() {
+        InvokeBody::Json(payload) => app.state::<Shell>().large_calls.resolve(payload),
+        InvokeBody::Raw(_) => None,
     };
-    match call {
-        Ok(call) => answer(message.webview_ref().app_handle().clone(), call, resolver),
+    match payload.ok_or_else(bridge::malformed).and_then(|payload| Call::read(message.command(), &payload)) {
+        Ok(call) => answer(app.clone(), call, resolver),
         Err(error) => resolver.reject(error),
     }
     true

@@ -14,6 +14,7 @@ mod failure;
 mod files;
 mod instance;
 mod ipc;
+mod large_calls;
 mod links;
 mod locked;
 #[cfg(target_os = "macos")]

@@ -7,6 +7,7 @@ use contract::program::Language;
 use engine::ports::Clock;
 use tokio::sync::Notify;
 
+use crate::large_calls::LargeCalls;
 use crate::notifications::WindowNotifier;
 use crate::tray::Tray;
 use crate::unload::Unloading;
@@ -31,6 +32,7 @@ pub struct Shell {
     /// A workspace that didn't open at the start is open now.
     pub opened: Notify,
     pub unloading: Unloading,
+    pub large_calls: Arc<LargeCalls>,
     language: Mutex<Language>,
     stopped: AtomicBool,
 }
@@ -49,6 +51,7 @@ impl Shell {
             page_begun: Notify::new(),
             opened: Notify::new(),
             unloading: Unloading::default(),
+            large_calls: Arc::default(),
             language: Mutex::new(language.unwrap_or_default()),
             stopped: AtomicBool::new(false),
         }

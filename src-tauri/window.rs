@@ -5,7 +5,7 @@ use std::fs::OpenOptions;
 use std::time::Duration;
 
 use contract::Event;
-use tauri::webview::NewWindowResponse;
+use tauri::webview::{NewWindowResponse, PageLoadEvent};
 use tauri::window::Color;
 use tauri::{AppHandle, Manager, Theme, WebviewUrl, WebviewWindow, WebviewWindowBuilder};
 use tauri_plugin_window_state::{AppHandleExt, StateFlags};
@@ -63,6 +63,7 @@ pub fn make(app: &AppHandle) -> tauri::Result<()> {
     let shell = app.state::<Shell>();
     let route = shell.unloading.take_route();
     let url = if route.is_empty() { WebviewUrl::default() } else { WebviewUrl::App(route.into()) };
+    let large_calls = std::sync::Arc::clone(&shell.large_calls);
     let mut builder = WebviewWindowBuilder::new(app, MAIN, url)
         .title("Sendoff")
         .inner_size(1280.0, 800.0)
@@ -75,7 +76,14 @@ pub fn make(app: &AppHandle) -> tauri::Result<()> {
         .zoom_hotkeys_enabled(true)
         // WebView2 would keep what is typed into forms, outside the workspace's encryption
         .general_autofill_enabled(false)
-        .on_page_load(|window, _| window.state::<Shell>().page_begun.notify_one())
+        .on_page_load(|window, page| {
+            let shell = window.state::<Shell>();
+            if page.event() == PageLoadEvent::Started {
+                shell.large_calls.clear();
+            }
+            shell.page_begun.notify_one();
+        })
+        .on_web_resource_request(move |request, response| large_calls.receive(request, response))
         .on_navigation(navigation::is_own)
         .on_new_window(|_, _| NewWindowResponse::Deny);
     if adapters::drawing::is_in_software() {

@@ -62,6 +62,21 @@ fn dropped_and_pasted_images_are_attached_and_no_path_is_written() {
     reads(&window, "");
 }
 
+#[test]
+fn a_large_image_does_not_pass_through_the_isolation_frame() {
+    let Some(desk) = Desk::new() else { return };
+    let (window, input) = composing(&desk);
+    let watch = "window.largest = 0; addEventListener('message', ({ data }) => { \
+                 window.largest = Math.max(window.largest, data.payload?.payload?.length ?? 0) })";
+    window.script(watch, &[]);
+    let photo = picture::cutout(500, 400);
+    assert!(photo.len() > 128 * 1024, "{}", photo.len());
+    let _drag = input.drop_files(&window, &window.field("Text of part 1"), &[&input.file("rye.png", &photo)]);
+    counts(&window, ".part .tile img", 1);
+    let largest = window.script("return window.largest", &[]).as_u64().unwrap();
+    assert!((1..10_000).contains(&largest), "the largest call had {largest} bytes");
+}
+
 /// WebDriver answers file choosers itself, so only this test sees the way that users' files take.
 #[test]
 fn a_copied_file_is_attached_in_a_window_without_a_driver() {

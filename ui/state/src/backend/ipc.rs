@@ -9,7 +9,7 @@ use std::task::{Context, Poll, ready};
 use contract::{ApiError, Code, Command};
 use domain::id::PersonaId;
 use futures::future::LocalBoxFuture;
-use js_sys::{Array, ArrayBuffer, Map, Uint8Array};
+use js_sys::{Array, ArrayBuffer, Map, Object, Reflect, Uint8Array};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
@@ -21,13 +21,20 @@ extern "C" {
     #[wasm_bindgen(catch, js_namespace = ["window", "__TAURI_INTERNALS__"], js_name = invoke)]
     async fn invoke(name: &str, payload: JsValue) -> Result<JsValue, JsValue>;
 
+    #[wasm_bindgen(catch)]
+    async fn fetch(path: &str, options: &Object) -> Result<JsValue, JsValue>;
+
     /// JSON texts by command, which the shell put into the page before this code ran. Each is taken once.
     #[wasm_bindgen(thread_local_v2, js_name = answeredAhead)]
     static ANSWERED_AHEAD: Map;
 }
 
+/// From this many bytes on, a payload is posted before its call.
+const LARGE: usize = 128 * 1024;
+
 thread_local! {
     static CALLER: Cell<u64> = const { Cell::new(0) };
+    static POSTED: Cell<u32> = const { Cell::new(0) };
     /// Each running [`call`] holds a clone.
     static CALLS: Rc<()> = Rc::default();
 }
@@ -110,8 +117,14 @@ pub(super) async fn raw(name: &'static str, body: &str) -> Result<String, ApiErr
     if let Some(answer) = answered_ahead(name).filter(|_| body == "{}") {
         return Ok(answer);
     }
-    let payload = js_sys::JSON::parse(&format!("{{\"body\":{body},\"caller\":{}}}", caller())).map_err(foreign)?;
-    match invoke(name, payload).await {
+    let mut payload = format!("{{\"body\":{body},\"caller\":{}}}", caller());
+    if payload.len() >= LARGE
+        && !crate::browser::is_in_browser()
+        && let Some(posted) = post(&payload).await
+    {
+        payload = format!("{{\"posted\":\"{posted}\"}}");
+    }
+    match invoke(name, js_sys::JSON::parse(&payload).map_err(foreign)?).await {
         // the contract's answers come as bytes, which nothing reads on the way; as a list of them where the web view has no other way
         Ok(answer) if answer.is_instance_of::<ArrayBuffer>() || Array::is_array(&answer) => {
             String::from_utf8(Uint8Array::new(&answer).to_vec()).map_err(|error| misunderstanding(&error.to_string()))
@@ -121,6 +134,18 @@ pub(super) async fn raw(name: &'static str, body: &str) -> Result<String, ApiErr
             Err(stringify(&error).and_then(|text| decode::<ApiError>(&text)).unwrap_or_else(|_| foreign(error)))
         }
     }
+}
+
+/// Hands a payload to the shell directly, because the isolation frame takes about a second for each megabyte (ADR 206).
+/// Returns the name under which it waits for its call, or `None` if the call has to carry it.
+async fn post(payload: &str) -> Option<String> {
+    let name = format!("{}-{}", caller(), POSTED.replace(POSTED.get().wrapping_add(1)));
+    let options = Object::new();
+    for (option, value) in [("method", "POST"), ("body", payload)] {
+        Reflect::set(&options, &option.into(), &value.into()).ok()?;
+    }
+    let response = fetch(&format!("/large-calls/{name}"), &options).await.ok()?;
+    (Reflect::get(&response, &"status".into()).ok()? == 201).then_some(name)
 }
 
 fn answered_ahead(name: &str) -> Option<String> {
