@@ -1,6 +1,6 @@
 use contract::analytics::{ExternalPost, FindExternalPosts};
 use contract::posts::{FindPosts, Hit, SnippetPart};
-use ui_state::frame::palette::searched_in;
+use ui_state::frame::palette::{find_commands, searched_in};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -11,7 +11,6 @@ use crate::components::{Dialog, Glyph, Icon, Keys, Status, network_icons, use_he
 use crate::i18n::use_texts;
 use crate::platform::{after_dialog, document, scroll_near};
 use crate::route::{Route, use_go};
-use crate::state::fuzzy;
 use crate::state::keys::{Cmd, Scope};
 
 /// Posts are searched at most this often while somebody types, in milliseconds.
@@ -100,8 +99,8 @@ fn PaletteList(props: &PaletteListProps) -> Html {
         })
         .collect();
     bounds.sort_by_key(|(bound, _)| bound.cmd.is_step());
-    let ranked =
-        fuzzy::rank(&typed, bounds.iter().map(|(bound, title)| searched_in(bound.cmd, title, &typed)), COMMANDS_MAX);
+    let titles: Vec<&str> = bounds.iter().map(|(bound, title)| searched_in(bound.cmd, title, &typed)).collect();
+    let (ranked, guesses) = find_commands(&typed, &titles, COMMANDS_MAX);
     let commands: Vec<(Bound, AttrValue)> = ranked.into_iter().filter_map(|index| bounds.get(index).cloned()).collect();
     // what belongs to this screen comes first; while searching, the best comes first whatever it belongs to
     let (here, everywhere): (Vec<_>, Vec<_>) =
@@ -110,8 +109,6 @@ fn PaletteList(props: &PaletteListProps) -> Html {
         if typed.trim().is_empty() { Vec::new() } else { posts.data.map(|hits| hits.to_vec()).unwrap_or_default() };
     related.retain(|hit| found_posts.iter().all(|found| found.line.post != hit.line.post));
     let found_external = external.data.filter(|_| asks).map(|posts| posts.to_vec()).unwrap_or_default();
-    // whoever looks for a post runs no command that some of its letters led to
-    let guesses = !commands_named(&here, &everywhere, &typed);
     let searches = asks
         && (posts.previous || (posts.fetching || external.fetching || external.previous) && found_posts.is_empty());
     let awaits = guesses && (searches || typed.trim() != searched);
@@ -127,6 +124,7 @@ fn PaletteList(props: &PaletteListProps) -> Html {
         (t.frame.palette_posts(), found_posts.into_iter().map(Line::Post).collect()),
         (t.frame.external(), found_external.into_iter().map(Line::External).collect()),
     ];
+    // whoever looks for a post runs no command that some of its letters led to
     if guesses {
         groups.rotate_right(2);
     }
@@ -308,11 +306,6 @@ fn PaletteList(props: &PaletteListProps) -> Html {
             </footer>
         </>
     }
-}
-
-/// Whether the words that were typed stand in the title of a command, and do not only lead to one by their letters.
-fn commands_named(here: &[(Bound, AttrValue)], everywhere: &[(Bound, AttrValue)], typed: &str) -> bool {
-    here.iter().chain(everywhere).any(|(bound, title)| fuzzy::names(typed, searched_in(bound.cmd, title, typed)))
 }
 
 /// A piece of a post's text; the words that were looked for stand out.

@@ -13,10 +13,29 @@ pub fn searched_in<'a>(cmd: Cmd, title: &'a str, typed: &str) -> &'a str {
     }
 }
 
+/// The indexes of the titles to offer, best first, and whether they are guesses from scattered letters.
+/// There are no guesses beside a title that has the typed words, because one for the current screen would come first.
+pub fn find_commands(typed: &str, titles: &[&str], limit: usize) -> (Vec<usize>, bool) {
+    let mut found = fuzzy::rank(typed, titles.iter().copied(), titles.len());
+    let is_named = |index: &usize| titles.get(*index).is_some_and(|title| fuzzy::names(typed, title));
+    let are_guesses = !found.iter().any(is_named);
+    found.retain(|index| are_guesses || is_named(index));
+    found.truncate(limit);
+    (found, are_guesses)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::i18n::{english, german};
+
+    #[test]
+    fn a_guess_is_offered_only_if_no_title_has_the_word() {
+        let titles = ["Save this post as a template", "Open the sample workspace"];
+        assert_eq!(find_commands("sample", &titles[..1], 9), (vec![0], true));
+        assert_eq!(find_commands("sample", &titles, 9), (vec![1], false));
+        assert_eq!(find_commands("", &titles, 1), (vec![0], false));
+    }
 
     #[test]
     fn commands_about_a_post_are_not_found_by_its_title() {
