@@ -74,6 +74,15 @@ fn a_month_that_was_shown_is_not_built_again() {
     let renders = lowest(&window, visit);
     assert!(renders <= FOR_A_VISIT, "{renders} components were rendered for a visit");
 
+    // a month that learns only after its first frame that it scrolls is laid out and painted twice
+    window.resize(1280, 600);
+    window.find("//*[contains(@class, 'month scrolls')]");
+    let changes = "location.hash = '#/'; await until(() => !one('.month')); await rest(); let changes = 0; \
+        const count = (all) => changes += all.filter(({ target }) => target.matches('.month')).length; \
+        new MutationObserver(count).observe(document.body, { subtree: true, attributeFilter: ['class'] }); \
+        location.hash = '#/calendar'; await until(() => one('.month.scrolls')); await rest(); return changes";
+    assert_eq!(run(&window, changes), 0);
+
     // the kept days follow what changed meanwhile, and act on the screen that shows them now
     window.show("#/", ".today");
     change_settings(&window, |settings| settings["language"] = json!("german"));

@@ -20,13 +20,14 @@ pub fn use_size(node: &NodeRef) -> (f64, f64) {
 }
 
 /// Whether an element is higher than what it lies in, which then scrolls: a scroll bar may cover what is at the edge.
+/// `None` until it has been measured.
 #[hook]
-pub fn use_overflow(node: &NodeRef) -> bool {
-    let over = use_state_eq(|| false);
+pub fn use_overflow(node: &NodeRef) -> Option<bool> {
+    let over = use_state_eq(|| None);
     let setter = over.setter();
     use_resized(node, move |element| {
         let room = element.parent_element().map_or(0, |parent| parent.client_height());
-        setter.set(element.client_height() > room);
+        setter.set(Some(element.client_height() > room));
     });
     *over
 }

@@ -45,6 +45,8 @@ const CRAMPED: f64 = 60.0;
 thread_local! {
     /// Pixels of the last month: the next one is drawn once, and not again when it has been measured.
     static SIZE: Cell<(f64, f64)> = const { Cell::new((0.0, 0.0)) };
+    /// Whether the last month scrolled, for the same reason.
+    static SCROLLS: Cell<bool> = const { Cell::new(false) };
 }
 
 #[derive(Properties, PartialEq)]
@@ -65,7 +67,9 @@ pub fn Month(props: &MonthProps) -> Html {
     }
     let (width, height) = SIZE.get();
     let rem = use_rem();
-    let scrolls = use_overflow(&node);
+    let overflows = use_overflow(&node);
+    let scrolls = overflows.unwrap_or(SCROLLS.get());
+    SCROLLS.set(scrolls);
     {
         let focus = grid.acts.focus.clone();
         use_effect(move || focus.settle());
@@ -73,8 +77,8 @@ pub fn Month(props: &MonthProps) -> Html {
     {
         // in a low window, today's week may lie below the edge
         let (node, is_free) = (node.clone(), grid.marks.selected.is_none());
-        use_effect_with((grid.calendar.days.first().map(|day| day.day), scrolls), move |(_, scrolls)| {
-            let month = node.cast::<Element>().filter(|_| *scrolls && is_free);
+        use_effect_with((grid.calendar.days.first().map(|day| day.day), overflows), move |_| {
+            let month = node.cast::<Element>().filter(|_| scrolls && is_free);
             month.and_then(|month| month.query_selector(".day.now").ok()?).iter().for_each(platform::scroll_near);
         });
     }

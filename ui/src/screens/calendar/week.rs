@@ -41,7 +41,8 @@ pub fn Week(props: &WeekProps) -> Html {
     let (grid, is_filtered) = (&props.grid, use_calendar().is_filtered());
     let days = &grid.calendar.days;
     let node = use_node_ref();
-    let scrolls = use_overflow(&node);
+    // a whole day rarely fits, and a wrong guess costs a second layout
+    let scrolls = use_overflow(&node).unwrap_or(true);
     let (over, hover) = use_hover();
     let dates: Vec<Date> = days.iter().map(|day| day.day).collect();
     let hours = use_memo((dates, clock.zone.clone()), |(dates, zone)| rows(dates, zone));
