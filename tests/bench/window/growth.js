@@ -1,8 +1,10 @@
 const [post, word, done] = arguments
+const screenState = () =>
+  JSON.stringify({ filter: one('#calendar-filter')?.value, skeleton: !settled(), text: one('#screen').innerText.slice(0, 300) })
 const until = async (there) => {
   const begun = performance.now()
   while (!there()) {
-    if (performance.now() - begun > 20000) throw new Error(`nothing came of: ${there}`)
+    if (performance.now() - begun > 20000) throw new Error(`nothing came of: ${there}; ${screenState()}`)
     await pause(5)
   }
 }
