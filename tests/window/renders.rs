@@ -82,6 +82,7 @@ fn a_month_that_was_shown_is_not_built_again() {
         new MutationObserver(count).observe(document.body, { subtree: true, attributeFilter: ['class'] }); \
         location.hash = '#/calendar'; await until(() => one('.month.scrolls')); await rest(); return changes";
     assert_eq!(run(&window, changes), 0);
+    window.resize(1280, 800);
 
     // the kept days follow what changed meanwhile, and act on the screen that shows them now
     window.show("#/", ".today");
