@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::error::ApiError;
 
 /// Applies one change to many posts, with one undo. It skips posts that don't allow it, and fails only if none does.
-/// The limit is `PostsChange::POSTS_MAX`.
+/// The limit is 1,000 posts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ChangePosts {
@@ -23,7 +23,7 @@ pub struct PreviewPostsChange {
     pub change: PostsChange,
 }
 
-/// Copies posts, at most [`PostsChange::POSTS_MAX`], with one undo. [`PostsChanged::changed`] lists the copies.
+/// Copies posts, at most 1,000, with one undo. The result's `changed` lists the copies.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DuplicatePosts {

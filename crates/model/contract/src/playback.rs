@@ -3,7 +3,7 @@
 use domain::id::MediaId;
 use serde::{Deserialize, Serialize};
 
-/// Up to [`ReadVideo::CHUNK`] bytes of a video.
+/// Up to 1.5 MiB of a video.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ReadVideo {

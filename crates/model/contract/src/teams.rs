@@ -121,7 +121,7 @@ pub struct OpenAccount {
 }
 
 /// Opens the page in the system's browser on which the person proves their second factor to the server of the open organisation, after
-/// [`Code::FactorNeeded`](crate::Code::FactorNeeded). For five minutes the server then does what it refused. Needs the server.
+/// the error `factor_needed`. For five minutes the server then does what it refused. Needs the server.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ProveFactor {}
@@ -481,7 +481,7 @@ pub struct SettleMerge {
     pub read: u32,
 }
 
-/// Tells the team that a post is open here, or no longer. Repeat it every `Attend::AGAIN_S` seconds. It does nothing in
+/// Tells the team that a post is open here, or no longer. Repeat it every 10 seconds. It does nothing in
 /// the personal workspace.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -511,7 +511,7 @@ pub struct Present {
 /// where the person may add one. Accounts and their sign-ins stay, and so do times, comments and versions; a target is kept if the
 /// organisation has that account too. What was brought before is not brought twice. Refused only if nothing can be brought.
 ///
-/// Also those of an organisation that its server does not know any more ([`Sync::NotKnown`]).
+/// Also those of an organisation that its server does not know any more.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct BringToTeam {
