@@ -118,10 +118,15 @@ const personas = async () => {
   note('Today: first paint', await shown(() => { location.hash = '#/' }, today))
   await switches('Today', today)
 }
-// The page's clock stands still: its tick, twice a minute, would be taken for the late end of what was done before.
-for (let timer = setTimeout(() => {}); timer > 0; timer--) clearInterval(timer)
+// The page's clock ticks twice a minute, which would be taken for the late end of what was done before.
+// Short timers must run out first: Yew continues a slow render from one, and never renders again without it.
+const stopClock = async () => {
+  const last = setTimeout(() => {})
+  await pause(QUIET)
+  for (let timer = last; timer > 0; timer--) clearInterval(timer)
+}
 ;(async () => {
   const more = word === 'personas' ? [personas] : word ? [another, drag, filter, palette, versions] : []
-  for (const step of [month, alone, ...more]) await step()
+  for (const step of [stopClock, month, alone, ...more]) await step()
   done({ names: Object.keys(times), ...times })
 })().catch((error) => done({ error: String(error) }))
