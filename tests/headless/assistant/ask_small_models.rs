@@ -151,7 +151,7 @@ fn direct_messages_reach_only_a_local_model_and_are_not_kept_in_the_chat() {
     let scene = Scene::new();
     scene.ask("open_sample", json!({}));
     scene.ask("change_assistant", json!({ "in_sample": true }));
-    let ask = |answer| scene.chat("Any complaints?", &[("get_inbox", json!({}))], &[answer]);
+    let ask = |answer| scene.chat("What is in the inbox?", &[("get_inbox", json!({}))], &[answer]);
     assert!(!ask("Daniel is unhappy.")["read"].to_string().contains("Daniel"));
     assert!(scene.sent().contains("Daniel Reyes"));
     scene.choose("relayed");

@@ -111,7 +111,14 @@ fn a_persona_leaves_without_a_trace_and_comes_back_with_the_unsent_work() {
     let keep = json!({ "id": refused["id"], "how": "keep_as_draft" });
     assert_eq!(ben.call("settle_refused", keep.clone()).unwrap_err().code, "forbidden");
     if suite::is_full() {
-        report(&leaks(&Sweep::new(ben, &server).read(&gym.ids), &gym));
+        // the export of his personal data keeps the note that he wrote, and nothing around it
+        let is_his_note = |leak: &String| {
+            leak.ends_with(r#"has zenith{"sent"}"#) && (leak.contains("/me/export") || leak.contains("sendoff-my-data"))
+        };
+        let mut found = leaks(&Sweep::new(ben, &server).read(&gym.ids), &gym);
+        assert!(found.iter().any(is_his_note));
+        found.retain(|leak| !is_his_note(leak));
+        report(&found);
     }
 
     gets_everything();

@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 use testkit::TeamServer;
 
 use self::plant::Gym;
+use crate::ada::Program as _;
 use crate::personas::add_persona as persona;
 use crate::sweep::{Seen, Sweep, query};
 use crate::teams::{Laptop, bakery};
@@ -128,7 +129,13 @@ on_both!(one_clients_members_neither_read_nor_change_the_others_data, |server| {
     );
     for role in &roles {
         agency.grant(role, &[&agency.cafe]);
-        sync(&agency.ben);
+        agency.ben.settles();
+        for command in ["collect_inbox", "collect_metrics"] {
+            // some of the built-in roles can't use the inbox
+            if let Err(failure) = agency.ben.call(command, json!({})) {
+                assert!(failure.code == "forbidden" && *role != agency.manager, "{role} {command}: {failure:?}");
+            }
+        }
         let seen = member.read(&gym.ids);
         let mut found = leaks(&seen, &gym);
         for way in ["command", "tool", "mcp", "GET /content", "POST /v1", "file"] {

@@ -41,8 +41,12 @@ impl Scene {
 
     /// Schedules a post for now. Its text has what networks rewrite: a link and markup characters.
     fn schedule(&self) -> Post {
+        self.schedule_with("rye & <salt> https://example.com/rye?a=1 🍞")
+    }
+
+    fn schedule_with(&self, text: &str) -> Post {
         let words = format!("Conformance {}x{}x", std::process::id(), unique());
-        let text = format!("{words} rye & <salt> https://example.com/rye?a=1 🍞");
+        let text = format!("{words} {text}");
         let id = ada::write(&self.device, &self.subject.content(&self.device, &text), &[&self.account]);
         ada::schedule(&self.device, &id, 1).unwrap();
         Post { id, words }
@@ -188,8 +192,8 @@ pub(super) fn secrets_stay_in_the_vault(scene: &mut Scene) {
     serving.kill();
     let token = scene.subject.token(&scene.subject.proxy().asked(scene.subject.sends(&published.words)).remove(0));
 
-    // a server that repeats the token in its refusal
-    let refused = scene.schedule();
+    // A server that repeats the token in its refusal. Other words, because Meta's refusal isn't trusted beside a similar new post.
+    let refused = scene.schedule_with("The shop stays closed on Monday for repairs to the oven.");
     scene.fail_send(&refused, scene.error(400, &format!("Bad request with {token}")));
     let again = scene.device.serve();
     let job = scene.until_job(&again, &refused, |job| job["state"] == "refused");
