@@ -2,7 +2,7 @@
 //!
 //! On the [`Site`], a repost is a status whose text is its item's mark, so every rule of the verdict applies to it.
 
-use anyhow::Result;
+use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
 use super::item::{Effect, Item, Mark, Role};
@@ -11,7 +11,7 @@ use super::posts::{LEADS, Shape, when};
 use super::site::{Content, Kind, Origin, SHOP, Site, Status};
 use super::time::{MINUTE, SECOND};
 use super::traffic::{Fate, UNCONFIRMED};
-use super::world::World;
+use super::world::{Outcome, World};
 
 /// A valid record key, for a post that was made in another app.
 const OTHER_KEY: &str = "3jzfcijpj2z2a";
@@ -67,6 +67,12 @@ impl World {
                 self.publish_now(who, of)?;
                 self.approve(who, of)?;
                 [SECOND, 35 * SECOND, 6 * SECOND].into_iter().try_for_each(|by| self.step(by))?;
+                if self.items[of].visibility == "private" {
+                    let body = json!({ "post": self.items[of].id, "accounts": [self.account], "when": null });
+                    let outcome = self.command(who, "schedule_repost", "of a private post", body)?;
+                    ensure!(!matches!(outcome, Outcome::Done(_)), "a private post is to be reposted");
+                    return Ok(());
+                }
                 self.next_writes.push_back(fate);
                 let role = Role::Repost { of: Some(of), status: None, is_planned: false };
                 self.repost(who, role, json!({ "post": self.items[of].id }))?
@@ -127,7 +133,8 @@ impl World {
     }
 
     fn find_repost(&mut self, who: usize, item: usize, original: Value) -> Result<usize> {
-        self.items[item].id = self.read(who, "list_reposts", original)?["reposts"][0]["post"].take();
+        let listed = self.read(who, "list_reposts", original)?;
+        self.items[item].id = listed.pointer("/reposts/0/post").context("the repost isn't listed")?.clone();
         Ok(item)
     }
 
