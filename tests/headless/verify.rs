@@ -170,8 +170,8 @@ fn it_follows_a_post_through_a_service() {
         crate::services::allow(&device, &server);
         json_of(&device.run(&["call", "connect_service", &server.connection(&[Network::X]).to_string()]), 0);
         let report = json_of(&verify(&device, "x --yes --only text,thread"), 5);
-        assert!(report["passed"] == true && report["skipped"]["thread"].is_string(), "{report:#}");
-        assert_eq!((report["left_behind"].as_array().unwrap().len(), server.posts().len()), (1, 1));
+        assert!(report["passed"] == true && report["posts"][1]["kind"] == "thread", "{report:#}");
+        assert_eq!((report["left_behind"].as_array().unwrap().len(), server.posts().len()), (2, 2));
     }
 }
 

@@ -24,11 +24,10 @@ const VALIDATE: &str = "for (const [method, body] of JSON.parse(process.env.ANSW
 
 #[derive(Debug, Default)]
 struct State {
-    people: Vec<BlueskyPerson>,
+    /// People see only those who were indexed with them, which keeps tests apart and answers quick.
+    groups: Vec<Vec<BlueskyPerson>>,
     /// The method and the body of each answer about those people.
     answers: Vec<(String, Value)>,
-    /// People are notified only by those who were indexed with them, which keeps tests apart.
-    groups: Vec<Vec<BlueskyPerson>>,
     chats: inbox::Chats,
     /// The longest answer to each of the inbox's methods.
     inbox_answers: BTreeMap<String, Value>,
@@ -119,11 +118,8 @@ fn thread(post: &Value, posts: &[Value]) -> Value {
     json!({ "$type": "app.bsky.feed.defs#threadViewPost", "post": post, "replies": replies })
 }
 
-fn answer_inbox(state: &Mutex<State>, pds: &str, method: &str, request: &Request) -> Option<Value> {
+fn answer_inbox(state: &Mutex<State>, index: &Index, method: &str, request: &Request) -> Option<Value> {
     let me = inbox::caller(request)?;
-    let mut groups = state.lock().unwrap().groups.clone();
-    groups.retain(|group| group.iter().any(|person| person.did == me));
-    let index = Index { pds: pds.to_owned(), people: groups.concat() };
     let body = match method {
         "app.bsky.notification.listNotifications" => index.notifications(&me, &request.parameter("cursor")),
         "app.bsky.feed.getPosts" => index.posts_by_uri(request),
@@ -145,10 +141,12 @@ impl AppView {
         let shared = Arc::clone(&state);
         let port = scripted::serve(move |request| {
             let method = request.path().trim_start_matches("/xrpc/");
-            if let Some(body) = answer_inbox(&shared, &pds, method, request) {
+            let (me, mut groups) = (inbox::caller(request), shared.lock().unwrap().groups.clone());
+            groups.retain(|group| group.iter().any(|person| Some(&person.did) == me.as_ref()));
+            let index = Index { pds: pds.clone(), people: groups.concat() };
+            if let Some(body) = answer_inbox(&shared, &index, method, request) {
                 return Response::new(200, body);
             }
-            let index = Index { pds: pds.clone(), people: shared.lock().unwrap().people.clone() };
             let Some(body) = index.answer(method, request) else {
                 return Response::new(501, json!({ "error": "MethodNotImplemented" }));
             };
@@ -162,14 +160,12 @@ impl AppView {
         format!("http://127.0.0.1:{}", self.port)
     }
 
-    /// Only these people's records are counted.
+    /// These people see and count each other's records.
     ///
     /// # Panics
     /// The server has panicked.
     pub fn indexes(&self, people: &[&BlueskyPerson]) {
-        let mut state = self.state.lock().unwrap();
-        state.people.extend(people.iter().copied().cloned());
-        state.groups.push(people.iter().copied().cloned().collect());
+        self.state.lock().unwrap().groups.push(people.iter().copied().cloned().collect());
     }
 
     /// # Panics

@@ -73,6 +73,8 @@ impl World {
                     ensure!(!matches!(outcome, Outcome::Done(_)), "a private post is to be reposted");
                     return Ok(());
                 }
+                // a teammate's computer may have published it
+                self.sync_now(who, of)?;
                 self.next_writes.push_back(fate);
                 let role = Role::Repost { of: Some(of), status: None, is_planned: false };
                 self.repost(who, role, json!({ "post": self.items[of].id }))?
