@@ -126,7 +126,9 @@ impl Cursor {
     /// A swept exit may be one that the client still needs.
     pub(crate) fn is_behind(&self, scope: Scope, floor: u64) -> bool {
         let place = self.place(scope);
-        place != Place::START && place.q.max(self.began.get(&scope).copied().unwrap_or(0)) < floor
+        // a page may end among the exits of one number
+        let read = if matches!(place.within, Some(Within::Exit(_))) { place.q.saturating_sub(1) } else { place.q };
+        place != Place::START && read.max(self.began.get(&scope).copied().unwrap_or(0)) < floor
     }
 }
 

@@ -39,6 +39,7 @@ on_all_stores!(
     results_come_with_a_pull,
     a_bootstrap_is_all_that_is_held_and_a_pull_goes_on_from_it,
     old_exits_are_swept_and_older_cursors_start_anew,
+    a_sweep_between_two_exits_of_one_change_expires_the_cursor,
     who_listens_is_told,
     comments_and_deliveries_move_with_their_post,
     an_organisation_is_founded_once,
@@ -392,6 +393,20 @@ async fn old_exits_are_swept_and_older_cursors_start_anew(mut desk: Desk) {
     cara.catch_up(&desk, 100).await;
     let mut new = Replica::of(CARA);
     new.catch_up(&desk, 1).await;
+}
+
+async fn a_sweep_between_two_exits_of_one_change_expires_the_cursor(mut desk: Desk) {
+    let (moved, comment) = (post(), CommentId::new(fresh()));
+    desk.does(&create(moved, Some(BAKERY))).await;
+    desk.does(&Mutation::AddComment { comment, post: moved, text: "Shorter".into(), anchor: None, reply_to: None })
+        .await;
+    let mut cara = Replica::of(CARA);
+    cara.catch_up(&desk, 100).await;
+    desk.does(&edit(moved, 1, new_text(Some(BAKERY)), "Coffee.", Some(CAFE))).await;
+    cara.page(&desk, 1).await.unwrap();
+    assert!(!cara.rows.contains_key(&Key::Post(moved)) && cara.rows.contains_key(&Key::Comment(comment)));
+    assert_eq!(desk.ledger.sweep(desk.org, jiff::Timestamp::MAX).await.unwrap(), 2);
+    assert_eq!(cara.page(&desk, 10).await.unwrap_err(), Fault::CursorExpired);
 }
 
 async fn who_listens_is_told(desk: Desk) {
