@@ -115,6 +115,15 @@ impl Sql {
 }
 
 impl Tx {
+    /// For a page that has an index in its order. PostgreSQL expects few rows after a large import or behind row-level security,
+    /// and would read and sort them all.
+    pub(crate) async fn avoid_sorting(&mut self) -> Result<(), sqlx::Error> {
+        if matches!(self, Self::Postgres(_)) {
+            self.execute("SET LOCAL enable_sort = off", &[]).await?;
+        }
+        Ok(())
+    }
+
     /// Returns the number of rows that changed.
     pub(crate) fn execute(&mut self, sql: impl Into<Sql>, params: Params) -> Pending<'_, u64> {
         self.run(sql.into(), params)

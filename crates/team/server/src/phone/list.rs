@@ -12,7 +12,6 @@ use uuid::Uuid;
 
 use super::frame::badge;
 use super::visit::Visit;
-use crate::database::Tx;
 use crate::error::Error;
 use crate::rest::content::list::Place;
 use crate::texts::current;
@@ -43,9 +42,8 @@ pub(super) async fn find(
         AND scheduled_at < $2 AND (scheduled_at, post_id) > ($3, $4) ORDER BY scheduled_at, post_id LIMIT 200";
     let (org, mut found) = (visit.org(), Vec::new());
     let mut tx = visit.app.database.read_in(org).await?;
-    if let (Tx::Postgres(tx), Which::Status(_)) = (&mut tx, which) {
-        // the planner assumes that row-level security leaves 1 % of the rows, and would sort them all instead of following the index
-        sqlx::query("SET LOCAL enable_sort = off").execute(&mut **tx).await?;
+    if matches!(which, Which::Status(_)) {
+        tx.avoid_sorting().await?;
     }
     loop {
         let rows: Vec<(i64, Uuid, String)> = match which {

@@ -141,6 +141,10 @@ async fn places(
          ORDER BY created_at DESC, post_id DESC LIMIT $10"
     );
     let mut tx = app.database.read_in(membership.id()).await?;
+    // a range of times is found sooner by its own index
+    if filter.scheduled_after.is_none() && filter.scheduled_before.is_none() {
+        tx.avoid_sorting().await?;
+    }
     Ok(tx
         .fetch_all(
             AssertSqlSafe(sql),
