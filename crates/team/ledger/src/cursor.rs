@@ -126,9 +126,8 @@ impl Cursor {
     /// A swept exit may be one that the client still needs.
     pub(crate) fn is_behind(&self, scope: Scope, floor: u64) -> bool {
         let place = self.place(scope);
-        // a page may end among the exits of one number
-        let read = if matches!(place.within, Some(Within::Exit(_))) { place.q.saturating_sub(1) } else { place.q };
-        place != Place::START && read.max(self.began.get(&scope).copied().unwrap_or(0)) < floor
+        // a page may end among the exits of one number, so only those up to where the rows go on are all read
+        place != Place::START && place.rows().q.max(self.began.get(&scope).copied().unwrap_or(0)) < floor
     }
 }
 
