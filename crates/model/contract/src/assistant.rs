@@ -124,7 +124,7 @@ pub struct CancelModelJob {
 }
 
 /// Proposes a post for each of a persona's free queue slots in the next seven days, and stores nothing.
-/// [`crate::week_plan::DraftWeek`] stores the same topics as drafts.
+/// `draft_week` stores the same topics as drafts.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct PlanWeek {

@@ -70,8 +70,8 @@ pub struct QueuePost {
     pub queue: Option<QueueId>,
 }
 
-/// Schedules each of these drafts at the next free time of the queues that take it, in their order, and signs them off: one change,
-/// which is taken back as one. At most [`domain::mutation::PostsChange::POSTS_MAX`]; what has a time already keeps it.
+/// Schedules each draft, in order, at the next free slot of a queue that accepts it, and signs it off. A draft that has a time
+/// keeps it. Up to 1,000 drafts, as one change that can be undone.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct QueuePosts {
