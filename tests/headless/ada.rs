@@ -1,13 +1,13 @@
 //! Ada, her accounts and her laptop: what most stories begin with.
 
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use serde_json::{Value, json};
 use testkit::inside::{Ground, Inside};
 use testkit::people::unique;
 use testkit::servers::{counterparts, exceptions, servers};
-use testkit::wait::Backoff;
+use testkit::wait::poll;
 use testkit::{BlueskyPerson, Device, Failure, HandClock, Mastodon, Pds, until};
 
 pub const PASSPHRASE: &str = "correct horse battery";
@@ -135,20 +135,12 @@ pub fn jobs(program: &impl Program, post: &str) -> Vec<Value> {
 /// Waits until the post has this status. A failure shows its deliveries and their logs.
 #[track_caller]
 pub fn until_status(program: &impl Program, post: &str, status: &str) -> Value {
-    let (begun, mut backoff) = (Instant::now(), Backoff::default());
-    loop {
-        let view = program.call("get_post", json!({ "post": post })).unwrap();
-        if view["post"]["status"] == status {
-            return view;
-        }
-        let logs = || -> Value {
-            let log = |job: &Value| program.call("get_job_log", json!({ "job": job["id"] })).unwrap_or_default();
-            view["jobs"].as_array().unwrap().iter().map(log).collect()
-        };
-        let (seen, jobs) = (&view["post"]["status"], &view["jobs"]);
-        assert!(begun.elapsed() < LONG, "the post is {seen}, not {status}\ndeliveries: {jobs}\nlogs: {}", logs());
-        backoff.pause();
-    }
+    let view = || program.call("get_post", json!({ "post": post })).unwrap();
+    let view = poll(LONG, || Some(view()).filter(|view| view["post"]["status"] == status)).unwrap_or_else(view);
+    let log = |job: &Value| program.call("get_job_log", json!({ "job": job["id"] })).unwrap_or_default();
+    let logs = || -> Value { view["jobs"].as_array().unwrap().iter().map(log).collect() };
+    assert_eq!(view["post"]["status"], status, "deliveries: {}\nlogs: {}", view["jobs"], logs());
+    view
 }
 
 /// The steps in the log of a delivery.

@@ -20,25 +20,33 @@ impl Backoff {
     }
 }
 
+/// Polls until `look` answers. Returns `None` if it hasn't within `patience`.
+pub fn poll<T>(patience: Duration, mut look: impl FnMut() -> Option<T>) -> Option<T> {
+    let (begun, mut backoff) = (Instant::now(), Backoff::default());
+    loop {
+        let found = look();
+        if found.is_some() || begun.elapsed() >= patience {
+            return found;
+        }
+        backoff.pause();
+    }
+}
+
 /// Asks again and again until `look` answers; gives up after `patience`.
 ///
 /// # Panics
 /// It did not happen: the message says what was waited for.
-pub fn until<T>(what: &str, patience: Duration, mut look: impl FnMut() -> Option<T>) -> T {
-    let (begun, mut backoff) = (Instant::now(), Backoff::default());
-    loop {
-        if let Some(found) = look() {
-            return found;
-        }
-        assert!(begun.elapsed() < patience, "waited {} s in vain until {what}", patience.as_secs());
-        backoff.pause();
-    }
+#[track_caller]
+pub fn until<T>(what: &str, patience: Duration, look: impl FnMut() -> Option<T>) -> T {
+    let Some(found) = poll(patience, look) else { panic!("waited {} s in vain until {what}", patience.as_secs()) };
+    found
 }
 
 /// Looks again and again until what is seen is `wanted`; gives up after `patience`.
 ///
 /// # Panics
 /// It did not happen: the message says what was seen last.
+#[track_caller]
 pub fn until_is<W: Debug + ?Sized, S: Debug + PartialEq<W>>(
     what: &str,
     wanted: &W,
