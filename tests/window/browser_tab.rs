@@ -1,4 +1,4 @@
-//! A browser tab outlives a restart of Sendoff, and asks before it is closed with unsaved typing.
+//! A browser tab outlives a restart of Sendoff or a failed refresh, and asks before it is closed with unsaved typing.
 
 use serde_json::{Value, json};
 use testkit::process::Process;
@@ -54,4 +54,34 @@ fn typing_survives_a_restart_and_the_tab_asks_before_losing_it() {
     window.field("Text of part 1").write(" today");
     until("the last word is stored", PATIENCE, || is_stored("Rye is back today"));
     until_is("whether closing asks", &json!(false), PATIENCE, asks);
+}
+
+#[test]
+fn the_cursor_stays_in_the_text_when_a_refresh_fails_and_the_next_one_works() {
+    let Some(window) = Window::chromium() else { return };
+    let laptop = Device::new();
+    laptop.call("finish_welcome", json!({})).unwrap();
+    let (_server, link) = serve(&laptop, 0);
+    window.resize(1280, 800);
+    window.visit(link.as_str());
+    window.find("//nav");
+    window.show("#/compose", "textarea");
+    let text = window.field("Text of part 1");
+
+    // storing a draft refreshes the lists that the editor needs
+    let fail = "const real = window.realFetch = fetch; \
+        const error = { code: 'storage', message: 'The disk failed.', retry: true }; \
+        window.fetch = async (path, options) => \
+            /list_(accounts|personas)/.test(path) ? Response.json(error, { status: 500 }) : real(path, options)";
+    window.script(fail, &[]);
+    text.write("Rye");
+    window.see("Couldn’t refresh");
+
+    window.script("window.fetch = realFetch", &[]);
+    window.type_keys(" is");
+    until("the note is gone", PATIENCE, || (!window.text().contains("Couldn’t refresh")).then_some(()));
+    window.type_keys(" back");
+    let field = "const { value, selectionStart } = document.activeElement; return [value, selectionStart]";
+    assert_eq!(window.script(field, &[]), json!(["Rye is back", 11]));
+    text.write(" today");
 }

@@ -51,12 +51,22 @@ fn StaleNote(props: &StaleNoteProps) -> Html {
 
 /// Draws a query: `skeleton` while there is nothing, the error if there is nothing else, else `content`.
 pub fn view<T>(query: &Query<T>, skeleton: Html, content: impl FnOnce(&T) -> Html) -> Html {
-    match (&query.data, &query.error) {
-        (Some(data), None) => content(data),
-        (Some(data), Some(_)) => html! { <><StaleNote retry={query.retry.clone()} />{ content(data) }</> },
+    let body = match (&query.data, &query.error) {
+        (Some(data), _) => content(data),
         (None, Some(error)) => {
             html! { <ErrorPanel error={error.clone()} retry={query.retry.clone()} busy={query.fetching} /> }
         }
         (None, None) => skeleton,
+    };
+    with_stale_note((query.data.is_some() && query.error.is_some()).then_some(&query.retry), body)
+}
+
+/// `body` has the same position with and without the note. Otherwise Yew would rebuild it, and lose its focus and its state.
+fn with_stale_note(retry: Option<&Callback<()>>, body: Html) -> Html {
+    html! {
+        <>
+            if let Some(retry) = retry { <StaleNote retry={retry.clone()} /> }
+            { body }
+        </>
     }
 }
