@@ -84,6 +84,57 @@ pub enum PictureKind {
     Card,
 }
 
+/// What kind of post it is. A planned draft has its format's name as a label, so that Insights can compare formats.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Format {
+    Offer,
+    Tip,
+    Answer,
+    Person,
+    Quotation,
+    Event,
+    Reminder,
+    /// A carousel, or a thread where a network takes too few pictures.
+    Steps,
+    Poll,
+    BehindTheScenes,
+    Season,
+}
+
+impl Format {
+    pub const ALL: &'static [Self] = &[
+        Self::Offer,
+        Self::Tip,
+        Self::Answer,
+        Self::Person,
+        Self::Quotation,
+        Self::Event,
+        Self::Reminder,
+        Self::Steps,
+        Self::Poll,
+        Self::BehindTheScenes,
+        Self::Season,
+    ];
+
+    pub const fn wire(self) -> &'static str {
+        match self {
+            Self::Offer => "offer",
+            Self::Tip => "tip",
+            Self::Answer => "answer",
+            Self::Person => "person",
+            Self::Quotation => "quotation",
+            Self::Event => "event",
+            Self::Reminder => "reminder",
+            Self::Steps => "steps",
+            Self::Poll => "poll",
+            Self::BehindTheScenes => "behind_the_scenes",
+            Self::Season => "season",
+        }
+    }
+}
+
 impl TopicKind {
     pub const fn wire(self) -> &'static str {
         match self {
