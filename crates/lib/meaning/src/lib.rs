@@ -15,6 +15,7 @@ mod tokens;
 mod value;
 
 pub use claims::{Claim, claims};
+pub use compare::names::Name;
 pub use compare::{Change, Difference, Keep, Subject, compare};
 pub use text::Text;
 pub use tokens::unstyled;
@@ -26,6 +27,11 @@ pub type Span = std::ops::Range<usize>;
 pub fn values(text: &str, language: Option<&str>) -> Vec<Fact> {
     let found = Text::new(text, language).values.into_iter().filter(|found| !found.weak);
     found.map(|found| Fact { span: found.span, value: found.value }).collect()
+}
+
+/// The words that may be names, in order.
+pub fn names(text: &str, language: Option<&str>) -> Vec<Name> {
+    compare::names::all(&Text::new(text, language))
 }
 
 pub fn sentences(text: &str) -> Vec<Span> {

@@ -2,7 +2,7 @@
 
 mod insertions;
 mod lists;
-mod names;
+pub(crate) mod names;
 pub(crate) mod negations;
 mod order;
 mod senses;

@@ -69,6 +69,32 @@ fn evidence(text: &Text<'_>, at: usize) -> Evidence {
     if is_placed || is_shouted || is_in_run { Evidence::Position } else { Evidence::None }
 }
 
+/// A capitalised word that may be a name, or part of one.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Name {
+    pub span: crate::Span,
+    /// It is a listed first name, or follows one or a title.
+    pub is_person: bool,
+    /// Neither its place nor the language explains its capital letter.
+    pub is_likely: bool,
+    /// It is no word of an English text's language.
+    pub is_unusual: bool,
+}
+
+pub(crate) fn all(text: &Text<'_>) -> Vec<Name> {
+    let name = |at: usize| {
+        let evidence = evidence(text, at);
+        Name {
+            span: text.span(at..at + 1),
+            is_person: evidence == Evidence::Known && !text.has(at, Class::Name),
+            is_likely: evidence >= Evidence::Capital,
+            is_unusual: is_proper(text, at),
+        }
+    };
+    (0..text.tokens.len()).filter(|at| text.is(*at, is_candidate)).map(name).collect()
+}
+
 /// "Guatemalan" from "Guatemala".
 fn is_derived(word: &str, name: &str) -> bool {
     const ENDINGS: [&str; 11] = ["n", "ns", "an", "ans", "ian", "ians", "ese", "i", "er", "ers", "ern"];
