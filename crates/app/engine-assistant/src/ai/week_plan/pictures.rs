@@ -39,31 +39,49 @@ impl Library {
         in_use: BTreeSet<MediaId>,
         language: &str,
     ) -> Result<Self, ApiError> {
-        let (engine, mut taken) = (&*call.engine, in_use);
-        let mut files = engine.store.library().await.map_err(|error| storage(&error))?;
-        let copied = files.iter().filter(|file| taken.contains(&file.id)).filter_map(|file| file.made_from);
-        let originals: Vec<MediaId> = copied.map(|made| made.media).collect();
-        taken.extend(originals);
-        taken.extend(engine.documents::<PersonaBrand>().await?.iter().filter_map(|brand| brand.text.logo));
-        taken.extend(engine.documents::<Brand>().await?.iter().filter_map(|brand| brand.text.logo));
-        files.retain(|file| call.shows(None, &file.owners) && is_photo(file) && !taken.contains(&file.id));
-        files.truncate(4 * PHOTOS_MAX);
-        let cards = engine.cards_with(&Vec::from_iter(files.iter().map(|file| file.id))).await?;
-        let drawn: BTreeSet<MediaId> = cards.iter().flat_map(|one| &one.text.pictures).map(|one| one.media).collect();
-        files.retain(|file| !drawn.contains(&file.id));
-        files.truncate(PHOTOS_MAX);
-        // of two that fit equally well, the one that was used less
-        let uses = engine.store.media_uses().await.map_err(|error| storage(&error))?;
-        files.sort_by_key(|file| uses.get(&file.id).copied());
+        let mut files = photos(call, website, in_use).await?;
+        files.retain(|(file, is_free)| *is_free && !file.alt.trim().is_empty());
+        let files = files.into_iter().map(|(file, _)| file);
         let photo = |file: Media| {
             let name = file.name.rsplit_once('.').map_or(file.name.as_str(), |(name, _)| name).replace(['-', '_'], " ");
             let found = website.photos.iter().find(|photo| photo.media == file.id);
             let context = found.map(|photo| photo.context.clone()).unwrap_or_default();
             Photo { media: file.id, description: format!("{}\n{name}\n{}", file.alt, file.tags.join(", ")), context }
         };
-        let (photos, language) = (Vec::from_iter(files.into_iter().map(photo)), language.to_owned());
+        let (photos, language) = (Vec::from_iter(files.map(photo)), language.to_owned());
         Ok(Self(blocking(move || Photos::new(&photos, &language)).await?))
     }
+}
+
+/// The persona's photos that have alt text or came from its website, the least used first. Each comes with whether it is free:
+/// neither it, a copy nor a card that shows it is `in_use`.
+#[boxed::boxed]
+pub(super) async fn photos(
+    call: &Call,
+    website: &Website,
+    mut in_use: BTreeSet<MediaId>,
+) -> Result<Vec<(Media, bool)>, ApiError> {
+    let engine = &*call.engine;
+    let mut files = engine.store.library().await.map_err(|error| storage(&error))?;
+    let copied = files.iter().filter(|file| in_use.contains(&file.id)).filter_map(|file| file.made_from);
+    let mut originals: Vec<MediaId> = copied.map(|made| made.media).collect();
+    let shown = engine.cards_with(&Vec::from_iter(in_use.iter().copied())).await?;
+    originals.extend(shown.iter().flat_map(|card| &card.text.slides).filter_map(|slide| slide.photo));
+    in_use.extend(originals);
+    let mut logos: Vec<_> = engine.documents::<PersonaBrand>().await?.iter().map(|brand| brand.text.logo).collect();
+    logos.extend(engine.documents::<Brand>().await?.iter().map(|brand| brand.text.logo));
+    let is_known = |file: &Media| !file.alt.trim().is_empty() || website.photos.iter().any(|one| one.media == file.id);
+    files.retain(|file| {
+        call.shows(None, &file.owners) && is_photo(file) && is_known(file) && !logos.contains(&Some(file.id))
+    });
+    files.truncate(4 * PHOTOS_MAX);
+    let cards = engine.cards_with(&Vec::from_iter(files.iter().map(|file| file.id))).await?;
+    let drawn: BTreeSet<MediaId> = cards.iter().flat_map(|one| &one.text.pictures).map(|one| one.media).collect();
+    files.retain(|file| !drawn.contains(&file.id));
+    files.truncate(PHOTOS_MAX);
+    let uses = engine.store.media_uses().await.map_err(|error| storage(&error))?;
+    files.sort_by_key(|file| uses.get(&file.id).copied());
+    Ok(files.into_iter().map(|file| (file.id, file)).map(|(id, file)| (file, !in_use.contains(&id))).collect())
 }
 
 fn is_photo(file: &Media) -> bool {
@@ -72,7 +90,6 @@ fn is_photo(file: &Media) -> bool {
         && file.width.min(file.height) >= SIDE_MIN
         && file.made_from.is_none()
         && file.owners.privacy.is_none()
-        && !file.alt.trim().is_empty()
 }
 
 impl Planner {
