@@ -7,7 +7,7 @@ mod house_style;
 pub(crate) mod prompt;
 mod review;
 mod sentences;
-mod versions;
+pub(crate) mod versions;
 
 use domain::assist::Source;
 use domain::document::planned_draft::{Topic, TopicKind};

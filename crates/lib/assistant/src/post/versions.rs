@@ -9,13 +9,13 @@ use crate::check::too_long;
 
 /// What is usual on a network.
 #[derive(Debug, Clone, Copy)]
-struct Custom {
+pub(crate) struct Custom {
     /// A link in the text can be clicked.
-    links: bool,
+    pub links: bool,
     /// At most this many.
-    hashtags: usize,
+    pub hashtags: usize,
     /// Posts are found by their hashtags, so they get some even if the persona has no such habit.
-    needs_hashtags: bool,
+    pub needs_hashtags: bool,
     /// Only the first line shows until the reader asks for more.
     folds: bool,
 }
@@ -23,7 +23,7 @@ struct Custom {
 impl Custom {
     const PLAIN: Self = Self { links: true, hashtags: 2, needs_hashtags: false, folds: false };
 
-    const fn of(network: Network) -> Self {
+    pub(crate) const fn of(network: Network) -> Self {
         match network {
             Network::Instagram | Network::TikTok => {
                 Self { links: false, hashtags: 4, needs_hashtags: true, folds: true }
