@@ -67,7 +67,7 @@ fn a_bakerys_site_becomes_a_persona_once_however_often_it_is_accepted() {
     let photos = proposal["photos"].as_array().unwrap();
     assert_eq!((photos.len(), proposed["previews"].as_object().unwrap().len()), (7, 8));
     let cake = photos.iter().find(|photo| photo["alt"] == "A birthday cake with strawberries").unwrap();
-    assert!(cake["context"].as_str().unwrap().starts_with("Celebration cakes We bake birthday"), "{cake}");
+    assert!(cake["context"].as_str().unwrap().starts_with("Celebration cakes\nWe bake birthday"), "{cake}");
 
     proposal["name"] = json!("The Harbour Bakery");
     proposal["photos"].as_array_mut().unwrap().pop();
@@ -117,7 +117,7 @@ fn a_handwritten_site_and_a_shop_are_understood() {
     let site = Site::bikes();
     let bikes = propose(&program, &site)["proposal"].take();
     assert_eq!(bikes["feed"], format!("{}blogs/news.atom", site.url()));
-    assert_eq!(bikes["logo"], format!("{}cdn/icon-512.png", site.url()), "the header's is an SVG");
+    assert_eq!(bikes["logo"], format!("{}cdn/icon-512.png", site.url()), "the header's SVG needs a font");
     assert_eq!(bikes["audience"], "Commuters, families and weekend riders");
     let facts = each(&bikes["facts"], "/text");
     let details = facts.last().unwrap();

@@ -13,6 +13,8 @@ use crate::{avoid, hours, prices};
 const HEADING_MAX: usize = 78;
 /// A shorter line was ended on purpose.
 const WRAPPED_MIN: usize = 24;
+/// The lines after this one don't belong to the heading before it.
+const SECTION_END: &str = "---";
 
 #[derive(Debug)]
 pub(crate) enum Line {
@@ -44,10 +46,18 @@ pub(crate) fn sections(text: &str, avoid: bool) -> Vec<Section> {
                 sections.push(std::mem::replace(&mut section, Section { avoid, ..Section::default() }));
             }
         }
+        if line == SECTION_END && !(section.avoid && section.lines.is_empty()) {
+            sections.push(std::mem::replace(&mut section, Section { avoid, ..Section::default() }));
+            (table, ends_at_gap) = (Table::default(), false);
+        }
         if !line.contains(char::is_alphanumeric) {
             continue;
         }
         let (next, plain) = (lines.peek().copied().unwrap_or_default(), without_marks(line));
+        if is_quotation(line) && !section.avoid {
+            section.lines.push(Line::Text(line.to_owned()));
+            continue;
+        }
         let (cells, is_rule) = (table::cells(plain), section.avoid || avoid::after_lead(plain).is_some());
         if cells.as_ref().is_some_and(|cells| table.takes_header(cells, next)) {
             continue;
@@ -105,6 +115,11 @@ fn paragraph<'a>(first: &'a str, lines: &mut Peekable<impl Iterator<Item = &'a s
     text
 }
 
+/// Somebody else's words, as a page's reader writes them. They stay whole.
+fn is_quotation(line: &str) -> bool {
+    line.starts_with('“') && (line.ends_with('”') || line.contains("” — "))
+}
+
 /// Without a bullet or a heading's mark.
 fn without_marks(line: &str) -> &str {
     let is_mark = |mark: &str| {
@@ -140,7 +155,8 @@ fn is_bare_value(line: &str) -> bool {
 
 /// Whether `next` is the rest of a wrapped sentence, or the value below a label.
 fn continues(line: &str, next: &str, are_bare: bool) -> bool {
-    if next.is_empty() || next.contains(['|', '\t']) || without_marks(next) != next || line.ends_with(['.', '!', '?']) {
+    let is_apart = next.is_empty() || next == SECTION_END || is_quotation(next) || next.contains(['|', '\t']);
+    if is_apart || without_marks(next) != next || line.ends_with(['.', '!', '?']) {
         return false;
     }
     let is_label = !has_digit(line) && is_bare_value(next);

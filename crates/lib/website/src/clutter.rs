@@ -1,68 +1,191 @@
-//! The parts of a page that aren't its content: menus, cookie banners, forms and labels for screen readers.
+//! The parts of a page that aren't its content: what is hidden or struck out, menus, dialogs and forms.
 
-use crate::dom::{Dom, Node};
-use crate::words::{self, CONSENT, MARGIN, NEVER};
+use std::collections::HashSet;
 
-const BANNERS: &[&str] = &["cookie", "consent", "gdpr", "cmplz", "onetrust", "cky-", "cc-window", "borlabs"];
+use crate::css;
+use crate::dom::{BODY, Dom, Node};
+use crate::words::{self, CONSENT, NEVER};
+
+const BANNERS: &str = "cookie* consent* gdpr* cmplz onetrust cky cc_window borlabs";
 /// A site with only one page has these as sections.
-const SMALL_PRINT: &[&str] = &["privacy", "legal", "imprint", "impressum", "datenschutz"];
-const CLASSES: &[&str] = &[
-    "skip-link",
-    "screen-reader-text",
-    "sr-only",
-    "visually-hidden",
-    "breadcrumb",
-    "breadcrumbs",
-    "cart-drawer",
-    "cart-notification",
-    "comments-area",
-    "facets-container",
-    "footer-block--newsletter",
-];
+const SMALL_PRINT: &str = "privacy* legal imprint impressum datenschutz*";
+const WIDGETS: &str = "breadcrumb* pagination pager tagcloud tag_cloud tag_list tags share sharing sharedaddy \
+    cart_drawer cart_notification minicart mini_cart comments_area comment_respond facets preloader material_icons \
+    material_symbols";
+const DIALOGS: &str = "modal popup lightbox offcanvas drawer toast";
+const PHONES: &str = "mobile sm_none md_none lg_none hidden_desktop hidden_lg visible_xs";
+/// What a click or a timer brings up in the page itself.
+const PANELS: &str = "tab tabs pane tabpanel tabcontent accordion* collaps* slide slides slider* carousel* swiper* slick \
+    owl faq* answer toggle* spoiler more";
+/// What a script shows when it is scrolled to.
+const ANIMATED: &str = "anim* invisible wow reveal* fade* aos scroll* appear*";
+const ROLES: &[&str] =
+    &["navigation", "dialog", "alertdialog", "search", "menu", "menubar", "tooltip", "toolbar", "timer"];
 /// In letters. A larger element is content, whatever it is called: some sites wrap everything in a form.
 const SMALL: usize = 1_500;
+/// The most letters of what introduces a form.
+const INVITATION_MAX: usize = 300;
 /// The average letters of a menu's links.
 const MENU_LINK: usize = 25;
+/// The siblings on each side that are looked at.
+const SIBLINGS: usize = 30;
 
-pub(crate) fn is_clutter(dom: &Dom, at: usize, node: &Node) -> bool {
-    let inside = || dom.within(dom.span(at)).map(|(_, node)| node);
-    let has_digit = || inside().any(|node| !node.unseen && node.text.contains(char::is_numeric));
-    let labels = node.labels();
+/// Empties what a visitor can't see, or sees crossed out.
+pub(crate) fn hide_invisible(dom: &mut Dom) {
+    let targets = ["aria-controls", "data-target", "data-bs-target", "data-tab"];
+    let controlled: HashSet<String> = dom
+        .elements()
+        .filter(|(_, node)| node.letters > 0)
+        .flat_map(|(_, node)| targets.map(|name| node.get(name).trim_start_matches('#').to_owned()))
+        .filter(|id| !id.is_empty())
+        .collect();
+    dom.hide(|dom, at, node| {
+        let is_offscreen = node.style.get("position") == "absolute"
+            && (node.style.get("clip").starts_with("rect")
+                || css::pixels(node.style.get("left")).is_some_and(|left| left <= -999.0));
+        let is_invisible = node.style.get("visibility") == "hidden"
+            && !(node.is_called(ANIMATED) || node.attributes.iter().any(|(name, _)| name.starts_with("data-")));
+        let is_struck = node.style.get("text-decoration").contains("line-through");
+        let is_hidden = is_invisible || node.style.get("display") == "none";
+        // some pages hide everything until they have loaded
+        let is_page = is_most(dom, node) && dom.node(BODY).letters - node.letters < 100 && node.letters > 200;
+        is_struck || is_offscreen || (is_hidden && !is_page && !can_be_opened(dom, at, node, &controlled))
+    });
+}
+
+fn is_most(dom: &Dom, node: &Node) -> bool {
+    node.letters * 2 > dom.node(BODY).letters
+}
+
+/// A closed tab, an accordion's answer or a slide.
+fn can_be_opened(dom: &Dom, at: usize, node: &Node, controlled: &HashSet<String>) -> bool {
+    let is_translation = ["lang", "data-lang"].iter().any(|name| node.has(name)) || node.is_called("lang");
+    let is_for_phones = node.is_called(PHONES) || node.classes().any(|class| class.ends_with(":hidden"));
+    let is_message = node.is_called(DIALOGS) || node.is_called("error success");
+    if is_translation || is_for_phones || is_message || node.is_inline() {
+        return false;
+    }
+    let opens = |node: &Node| node.has("aria-expanded") || node.has("onclick") || node.is(&["button", "dt"]);
+    let follows_control = node.previous.is_some_and(|before| {
+        dom.node(before).letters > 0 && dom.within(dom.span(before)).take(4).any(|(_, node)| opens(node))
+    });
+    // one of several pages, of which a script marks the one that is shown
+    let kind = node.classes().next();
+    let before = std::iter::successors(node.previous, |at| dom.node(*at).previous).take(SIBLINGS);
+    let mut siblings = before.map(|at| dom.node(at));
+    let takes_turns = siblings.any(|other| other.classes().next() == kind && other.is_called("active current show"));
+    let mut around = dom.upwards(at).take(3).filter(|(at, _)| *at > BODY);
+    follows_control
+        || takes_turns
+        || node.get("role") == "tabpanel"
+        || node.get("hidden") == "until-found"
+        || controlled.contains(node.get("id"))
+        || around.any(|(other, node)| node.is_called(PANELS) && (other == at || dom.node(at).letters >= 40))
+}
+
+/// Empties what a visitor sees, but not as content.
+pub(crate) fn hide_furniture(dom: &mut Dom) {
+    let forms: HashSet<usize> = dom.named("form").filter_map(|(at, node)| around_form(dom, at, node)).collect();
+    dom.hide(|dom, at, node| forms.contains(&at) || is_furniture(dom, at, node));
+}
+
+/// A form to fill in, with the heading and the text that invite to it. A shop's form around a product is content.
+fn around_form(dom: &Dom, at: usize, form: &Node) -> Option<usize> {
+    let is_field = |node: &Node| {
+        node.name == "textarea"
+            || (node.name == "input" && ["", "text", "email", "search", "password", "tel"].contains(&node.get("type")))
+    };
+    let is_whole_page = is_most(dom, form) && dom.inside(at).filter(|node| node.heading_level().is_some()).count() > 1;
+    if form.unseen || is_whole_page || !dom.inside(at).any(is_field) || form.get("action").contains("cart") {
+        return None;
+    }
+    let has_facts = |range| dom.within(range).any(|(_, node)| node.letters > 0 && has_value(&node.text));
+    let mut chosen = at;
+    for (outer, node) in dom.ancestors(at).take(8).take_while(|(at, node)| *at > BODY && node.end - at < 2_000) {
+        let rest = [outer..at, form.end..node.end];
+        let headings = rest.iter().flat_map(|range| dom.within(range.clone()));
+        let headings = headings.filter(|(_, node)| node.letters > 0 && node.heading_level().is_some()).count();
+        let has_photo = rest.iter().flat_map(|range| dom.within(range.clone())).any(|(_, node)| node.name == "img");
+        if node.letters - form.letters > INVITATION_MAX || headings > 1 || has_photo || rest.into_iter().any(has_facts)
+        {
+            break;
+        }
+        chosen = outer;
+        if headings == 1 {
+            break;
+        }
+    }
+    Some(chosen)
+}
+
+/// A number or an email address.
+pub(crate) fn has_value(text: &str) -> bool {
+    text.contains(|c: char| c.is_numeric() || c == '@')
+}
+
+fn is_furniture(dom: &Dom, at: usize, node: &Node) -> bool {
+    let has_value = || dom.inside(at).any(|node| node.letters > 0 && has_value(&node.text));
+    let has_title = || dom.inside(at).any(|node| node.name == "h1");
     let is_banner = || words::has(&words::spaced(&dom.text(dom.span(at), 1_000)), CONSENT);
     match node.name.as_str() {
-        "html" | "body" | "main" => false,
-        "cart-drawer" | "cart-notification" => true,
-        _ if BANNERS.iter().any(|name| labels.contains(name)) && is_banner() => !inside().any(|node| node.name == "h1"),
-        _ if SMALL_PRINT.iter().any(|name| labels.contains(name)) && is_small_print(dom, at) => true,
-        _ if node.letters > SMALL => false,
-        "nav" => true,
-        _ if node.get("role") == "navigation" || labels.split(' ').any(|class| CLASSES.contains(&class)) => true,
-        // a message that a script shows later; a closed tab of a menu is longer, or has prices
-        _ if (node.has("hidden") || labels.split(' ').any(|class| class == "hidden"))
-            && (1..100).contains(&node.letters) =>
-        {
-            !has_digit() && !inside().any(|node| node.name == "img")
-        }
-        "form" => {
-            inside().any(|node| node.name == "textarea" || ["email", "search", "password"].contains(&node.get("type")))
-        }
-        // the title of an accordion's section is a button too
-        "button" => !has_digit() && node.get("aria-expanded").is_empty() && !is_in_heading(dom, at),
+        "main" | "article" => false,
+        "dialog" | "cart-drawer" | "cart-notification" => true,
+        _ if node.get("aria-modal") == "true" || ["dialog", "alertdialog"].contains(&node.get("role")) => true,
+        _ if node.is_called(BANNERS) && is_banner() => !has_title(),
+        _ if node.is_called(SMALL_PRINT) && is_small_print(dom, at) => true,
+        _ if node.letters > SMALL || (is_most(dom, node) && node.letters > 200) => false,
+        // Webflow's accordions are made of these
+        "nav" => is_mostly_links(dom, at, node) || !dom.inside(at).any(|node| node.name == "p" || node.text.len() > 60),
+        _ if ROLES.contains(&node.get("role")) || node.get("rel").contains("tag") => true,
+        _ if node.is_called(WIDGETS) && node.letters < 400 => !dom.inside(at).any(|node| node.name == "img"),
+        _ if node.is_called("placeholder") && (1..60).contains(&node.letters) => true,
+        // messages that a script fills in or shows
+        _ if ["alert", "status"].contains(&node.get("role")) && node.letters < 150 => !has_value(),
+        _ if node.style.get("position") == "fixed" && node.letters > 0 => !has_title() && !has_value(),
+        "label" => node.letters <= 40 && !has_value() && !is_title(dom, at, node),
+        "button" => !has_value() && !is_title(dom, at, node),
         "a" => {
-            let is_button = labels.contains("btn") || labels.contains("button") || node.get("href").starts_with('#');
-            is_button && node.letters <= MENU_LINK && !has_digit() && !is_in_heading(dom, at) && !has_content(dom, at)
+            is_button(node) && node.letters <= 40 && !has_value() && !is_title(dom, at, node) && !has_content(dom, at)
         }
-        "ul" | "div" | "p" => is_menu(dom, at, node) && !has_digit() && !has_content(dom, at),
+        "ul" | "div" | "p" => is_menu(dom, at, node) && !has_value() && !has_content(dom, at),
         _ => false,
     }
 }
 
-/// Whether a node is in the footer, a sidebar, a review or the like.
+pub(crate) fn is_button(node: &Node) -> bool {
+    node.name == "button"
+        || node.get("role") == "button"
+        || (node.name == "input" && node.get("type") == "submit")
+        || (node.name == "a" && node.is_called("btn button cta"))
+}
+
+/// The title of an accordion's section is a button too.
+pub(crate) fn is_title(dom: &Dom, at: usize, node: &Node) -> bool {
+    let is_question = || dom.text(dom.span(at), 200).trim_end_matches(|c: char| "+-−▼▾⌄ ".contains(c)).ends_with('?');
+    let is_panel = |(_, node): (usize, &Node)| node.is_called("accordion* faq* question");
+    let opens = node.has("aria-expanded") && !node.has("aria-haspopup") && node.letters > 8;
+    node.letters > 0
+        && node.get("role") != "tab"
+        && (opens
+            || dom.upwards(at).take(2).any(is_panel)
+            || dom.ancestors(at).take(2).any(|(_, node)| node.heading_level().is_some())
+            || (node.is(&["button", "label"]) && is_question()))
+}
+
+/// The page's own footer, not that of a card or a quotation.
+pub(crate) fn is_footer(dom: &Dom, at: usize, node: &Node) -> bool {
+    let is_named = node.is_called("footer colophon") && !is_most(dom, node);
+    let is_marked = node.name == "footer" || node.get("role") == "contentinfo";
+    let is_card = |(at, node): (usize, &Node)| {
+        at > BODY && (node.is(&["blockquote", "figure", "article", "li"]) || node.is_called("card testimonial*"))
+    };
+    (is_marked || is_named) && at > BODY && !dom.upwards(at).take(4).any(is_card)
+}
+
+/// Whether a node is in the footer, a sidebar or somebody else's words.
 pub(crate) fn is_in_margin(dom: &Dom, at: usize) -> bool {
-    // the classes of the elements around everything describe the whole page
-    dom.ancestors(at).any(|(_, node)| {
-        ["footer", "aside", "blockquote"].contains(&node.name.as_str())
-            || (node.letters <= SMALL && node.name != "body" && words::has(&words::spaced(&node.labels()), MARGIN))
+    dom.ancestors(at).any(|(at, node)| {
+        node.name == "aside" || is_footer(dom, at, node) || crate::text::is_marked_as_quote(dom, at, node)
     })
 }
 
@@ -71,17 +194,17 @@ fn is_small_print(dom: &Dom, at: usize) -> bool {
     heading.is_some_and(|(at, _)| words::has(&words::spaced(&dom.text(dom.span(at), 100)), NEVER))
 }
 
-fn is_in_heading(dom: &Dom, at: usize) -> bool {
-    dom.ancestors(at).take(2).any(|(_, node)| node.heading_level().is_some())
+fn has_content(dom: &Dom, at: usize) -> bool {
+    dom.inside(at).any(|node| node.name == "img" || node.heading_level().is_some())
 }
 
-fn has_content(dom: &Dom, at: usize) -> bool {
-    dom.within(dom.span(at)).any(|(_, node)| node.name == "img" || node.heading_level().is_some())
+fn is_mostly_links(dom: &Dom, at: usize, node: &Node) -> bool {
+    dom.inside(at).filter(|node| node.name == "a").map(|link| link.letters).sum::<usize>() * 2 >= node.letters
 }
 
 /// Several short links, and hardly anything else.
 fn is_menu(dom: &Dom, at: usize, node: &Node) -> bool {
-    let links = dom.within(dom.span(at)).filter(|(_, node)| node.name == "a" && node.letters > 0);
-    let (count, letters) = links.fold((0, 0), |(count, letters), (_, link)| (count + 1, letters + link.letters));
+    let links = dom.inside(at).filter(|node| node.name == "a" && node.letters > 0);
+    let (count, letters) = links.fold((0, 0), |(count, letters), link| (count + 1, letters + link.letters));
     count >= 2 && letters <= count * MENU_LINK && letters + count >= node.letters
 }

@@ -1,20 +1,119 @@
-//! A site's brand colours, from its theme colour, its style sheets and its logo.
+//! A site's brand colours: those that its pages really show, weighed with its logo's and its theme colour.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 
 use url::Url;
+
+use crate::dom::{BODY, Dom, Node, escaped};
+use crate::picture::Picture;
+use crate::{Manifest, Page, clutter, css};
 
 pub type Rgb = [u8; 3];
 
 const COLOURS_MAX: usize = 3;
-/// Style sheets of frameworks and widgets, which have their own colours.
+/// The most used colours that are compared with each other.
+const CANDIDATES_MAX: usize = 40;
+/// Style sheets of frameworks and widgets.
 const LIBRARIES: &str = "bootstrap awesome font icon animate aos swiper slick owl lightbox fancybox magnific normalize \
     reset jquery leaflet cookie print wp-includes /plugins/ /vendor/";
-/// The defaults of Bootstrap, WordPress and browsers, and the colours of social networks.
-const BORROWED: &str = "0d6efd 007bff 337ab7 198754 28a745 dc3545 ffc107 0dcaf0 17a2b8 6610f2 6f42c1 d63384 e83e8c fd7e14 \
-    20c997 cf2e2e ff6900 fcb900 7bdcb5 00d084 8ed1fc 0693e3 9b51e0 f78da7 007cba 0073aa 2271b1 7a00df 0000ee 0000ff \
-    ff0000 116dff 3899ec 6ec1e4 61ce70 1877f2 3b5998 4267b2 1da1f2 55acee 25d366 e4405f e1306c c13584 0077b5 bd081c \
-    155724 721c24 856404";
+/// The defaults of Bootstrap, WordPress, site builders and browsers, and the colours of social networks.
+const BORROWED: &str = "0d6efd 007bff 337ab7 428bca 198754 28a745 5cb85c dc3545 d9534f ffc107 f0ad4e 0dcaf0 17a2b8 5bc0de \
+    007cba 0073aa 2271b1 0000ee 0000ff ff0000 116dff 3899ec 3898ec 6ec1e4 61ce70 2ea3f2 1877f2 3b5998 4267b2 1da1f2 \
+    55acee 25d366 128c7e e4405f f58529 f09433 e1306c c13584 0077b5 bd081c 155724 721c24 856404";
+/// Parts that have another company's colours, or those of a state.
+const FOREIGN: &str =
+    "cookie* consent* whatsapp* social* facebook instagram twitter youtube star stars rating error alert";
+
+/// What a colour is used for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Use {
+    Button,
+    /// The background of the header, the menu or the footer.
+    Bar,
+    Area,
+    Heading,
+    Link,
+    Detail,
+    /// A variable calls it the primary colour.
+    Primary,
+    Accent,
+}
+
+impl Use {
+    fn weight(self) -> f32 {
+        match self {
+            Self::Button | Self::Bar => 5.0,
+            Self::Area | Self::Heading => 3.0,
+            Self::Link => 1.5,
+            Self::Detail | Self::Primary => 1.0,
+            Self::Accent => 0.5,
+        }
+    }
+}
+
+/// How often a page uses each colour for each purpose.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Palette(BTreeMap<(Rgb, Use), f32>);
+
+impl Palette {
+    pub fn read(dom: &Dom) -> Self {
+        let (mut palette, mut skipped_to) = (Self::default(), 0);
+        for (at, node) in dom.elements() {
+            if at > BODY && node.letters < 1_500 && node.is_called(FOREIGN) {
+                skipped_to = node.end.max(skipped_to);
+            }
+            if at < skipped_to || node.unseen {
+                continue;
+            }
+            let uses = [("background-color", background_use(dom, at, node)), ("border-color", Use::Detail)];
+            for (property, purpose) in uses.into_iter().chain(text_use(dom, at, node).map(|purpose| ("color", purpose)))
+            {
+                palette.add(css::value(dom, at, property), purpose);
+            }
+            for name in node.style.variables().filter(|_| at <= BODY) {
+                let has = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
+                if has(&["primary", "brand", "accent", "button"]) && !has(&["--bs-", "admin", "hover", "light", "dark"])
+                {
+                    let purpose = if has(&["primary", "brand"]) { Use::Primary } else { Use::Accent };
+                    palette.add(css::value(dom, at, name), purpose);
+                }
+            }
+        }
+        palette
+    }
+
+    fn add(&mut self, value: Option<String>, purpose: Use) {
+        if let Some(colour) = value.as_deref().and_then(parse).filter(|colour| is_colourful(*colour)) {
+            let count = self.0.entry((colour, purpose)).or_default();
+            *count = if purpose >= Use::Primary { 1.0 } else { *count + 1.0 };
+        }
+    }
+}
+
+fn background_use(dom: &Dom, at: usize, node: &Node) -> Use {
+    let is_bar = |(at, node): (usize, &Node)| {
+        at > BODY
+            && (node.is(&["header", "nav", "footer"]) || node.is_called("navbar masthead topbar site_header footer"))
+    };
+    match node.letters {
+        _ if clutter::is_button(node) || (node.name == "a" && node.letters > 0) => Use::Button,
+        15.. if dom.upwards(at).take(3).any(is_bar) => Use::Bar,
+        40.. => Use::Area,
+        _ => Use::Detail,
+    }
+}
+
+/// `None` if its children set their own colours.
+fn text_use(dom: &Dom, at: usize, node: &Node) -> Option<Use> {
+    let inherits = dom.children(at).any(|(_, child)| child.letters > 0 && child.style.get("color").is_empty());
+    let is_icon = node.letters == 0 && node.name == "i";
+    let is_heading = dom.upwards(at).take(3).any(|(_, node)| node.heading_level().is_some_and(|level| level <= 3));
+    (inherits || is_icon).then_some(match node.name.as_str() {
+        _ if is_heading => Use::Heading,
+        "a" => Use::Link,
+        _ => Use::Detail,
+    })
+}
 
 pub(crate) fn is_own_style_sheet(url: &Url) -> bool {
     let link =
@@ -22,109 +121,103 @@ pub(crate) fn is_own_style_sheet(url: &Url) -> bool {
     !LIBRARIES.split_whitespace().any(|name| link.to_ascii_lowercase().contains(name))
 }
 
-/// Up to three as `#rrggbb`, the main one first. `declared` are theme colours.
+/// Up to three as `#rrggbb`, the main one first. The first page is the home page.
+pub fn of_site(pages: &[Page], manifest: &Manifest, logo: Option<&Picture>) -> Vec<String> {
+    let theme = pages.first().map_or("", |home| home.theme_colour.as_str());
+    choose(pages, &[theme, &manifest.theme_colour], &logo.map(Picture::colours).unwrap_or_default())
+}
+
+/// As [`of_site`], as if a page used every rule once. `declared` are theme colours.
+#[deprecated(note = "use `of_site`, which knows the rules that a page uses")]
 pub fn brand<'a>(declared: &[&str], style_sheets: impl Iterator<Item = &'a str>, logo: Option<Rgb>) -> Vec<String> {
-    let pieces = style_sheets.flat_map(|css| css.split([';', '{', '}']));
-    let declarations: Vec<(&str, &str)> = pieces
-        .filter_map(|piece| piece.rsplit("*/").next()?.split_once(':'))
-        .map(|(name, value)| (name.trim(), value.trim()))
-        .filter(|(name, _)| {
-            name.starts_with("--") || name.contains("color") || name.starts_with('b') || *name == "fill"
-        })
-        .collect();
-    // the first definition is usually the light theme's
-    let variables: HashMap<&str, &str> =
-        declarations.iter().rev().copied().filter(|(name, _)| name.starts_with("--")).collect();
-    let mut scores: BTreeMap<Rgb, usize> = BTreeMap::new();
-    for (name, value) in declarations {
-        if let Some(colour) = resolved(value, &variables) {
-            *scores.entry(colour).or_default() += weight(name);
+    let blocks = style_sheets.flat_map(|css| css.split('}')).filter_map(|rule| rule.rsplit('{').next());
+    let blocks: Vec<String> = blocks.map(escaped).collect();
+    let elements: String = blocks.iter().map(|block| format!("<p style=\"{block}\">text</p>")).collect();
+    let variables = blocks.iter().flat_map(|block| block.split(';')).filter(|one| one.trim_start().starts_with("--"));
+    let html = format!("<html style=\"{}\">{elements}", variables.collect::<Vec<_>>().join(";"));
+    let page = Url::parse("https://example.com/").map(|url| Page::read(&html, &url));
+    choose(
+        page.as_ref().map(std::slice::from_ref).unwrap_or_default(),
+        declared,
+        logo.map(|logo| (logo, 1.0)).as_slice(),
+    )
+}
+
+fn choose(pages: &[Page], declared: &[&str], logo: &[(Rgb, f32)]) -> Vec<String> {
+    let mut scores = scores(pages);
+    let in_logo =
+        |colour: Rgb| logo.iter().filter(|(own, _)| is_shade(*own, colour)).map(|(_, share)| share).sum::<f32>();
+    let is_borrowed = |colour: Rgb| BORROWED.contains(&hex(colour)) && in_logo(colour) == 0.0;
+    scores.retain(|(colour, _)| !is_borrowed(*colour));
+    let top = scores.iter().map(|(_, score)| *score).fold(1.0, f32::max);
+    let declared =
+        declared.iter().filter_map(|value| parse(value)).find(|colour| is_colourful(*colour) && !is_borrowed(*colour));
+    // a colour counts for more if the logo or the browser's bar has it too, and for something if only they have it
+    for (colour, share) in logo.iter().copied().chain(declared.map(|colour| (colour, 0.4))) {
+        match scores.iter_mut().find(|(known, _)| is_shade(*known, colour)) {
+            Some((_, score)) => *score += share * (*score + top * 0.5),
+            None => scores.push((colour, share * top * 0.6)),
         }
     }
-    scores.retain(|colour, score| *score > 0 && !BORROWED.contains(&hex(*colour)));
-    let top = scores.values().copied().max().unwrap_or(1);
-    for colour in declared.iter().filter_map(|value| parse(value)) {
-        *scores.entry(colour).or_default() += top;
+    scores.sort_by(|one, other| other.1.total_cmp(&one.1));
+    let best = scores.first().map_or(0.0, |(_, score)| *score);
+    let chosen = scores.into_iter().filter(|(_, score)| score * 12.0 >= best).take(COLOURS_MAX);
+    chosen.map(|(colour, _)| format!("#{}", hex(colour))).collect()
+}
+
+/// The most used shade stands for the others, and comes first.
+fn scores(pages: &[Page]) -> Vec<(Rgb, f32)> {
+    let mut counts: BTreeMap<(Rgb, Use), f32> = BTreeMap::new();
+    for (place, page) in pages.iter().enumerate() {
+        // the home page counts as much as the rest
+        let weight = if place == 0 { 1.0 } else { 1.0 / (pages.len() - 1) as f32 };
+        page.palette.0.iter().for_each(|(key, count)| *counts.entry(*key).or_default() += count * weight);
     }
-    if let Some(logo) = logo {
-        let near = scores.iter().filter(|(colour, _)| is_near(**colour, logo)).max_by_key(|(_, score)| **score);
-        let (colour, bonus) = near.map_or((logo, top.div_ceil(2)), |(colour, _)| (*colour, top));
-        *scores.entry(colour).or_default() += bonus;
+    let mut scores: BTreeMap<Rgb, f32> = BTreeMap::new();
+    for ((colour, purpose), count) in counts {
+        let score = scores.entry(colour).or_default();
+        // the other uses came first
+        *score *= if purpose == Use::Primary { 1.5 } else { 1.0 };
+        *score += purpose.weight() * count.sqrt() * strength(colour);
     }
-    let mut ranked: Vec<(Rgb, usize)> = scores.into_iter().filter(|(colour, _)| is_colourful(*colour)).collect();
-    ranked.sort_by_key(|(_, score)| std::cmp::Reverse(*score));
-    let best = ranked.first().map_or(0, |(_, score)| *score);
-    let mut chosen: Vec<Rgb> = Vec::new();
-    for (colour, score) in ranked {
-        if chosen.len() < COLOURS_MAX && score * 12 >= best && !chosen.iter().any(|other| is_near(*other, colour)) {
-            chosen.push(colour);
+    let mut ranked: Vec<(Rgb, f32)> = scores.into_iter().collect();
+    ranked.sort_by(|one, other| other.1.total_cmp(&one.1));
+    let mut merged: Vec<(Rgb, f32)> = Vec::new();
+    for (colour, score) in ranked.into_iter().take(CANDIDATES_MAX) {
+        match merged.iter_mut().find(|(known, _)| is_shade(*known, colour)) {
+            Some((_, known)) => *known += score / 2.0,
+            None => merged.push((colour, score)),
         }
     }
-    chosen.into_iter().map(|colour| format!("#{}", hex(colour))).collect()
+    merged
+}
+
+/// A slate grey or a pastel is more often a text's or a background's colour than the brand's.
+fn strength([red, green, blue]: Rgb) -> f32 {
+    (f32::from(red.max(green).max(blue) - red.min(green).min(blue)) / 80.0).min(1.0)
 }
 
 fn hex([red, green, blue]: Rgb) -> String {
     format!("{red:02x}{green:02x}{blue:02x}")
 }
 
-fn weight(property: &str) -> usize {
-    let has = |parts: &[&str]| parts.iter().any(|part| property.contains(part));
-    match property.strip_prefix("--") {
-        Some(_) if has(&["--bs-", "--tw-", "admin", "error", "success", "warning", "danger"]) => 0,
-        Some(_) if has(&["primary", "brand"]) => 12,
-        Some(_) if has(&["accent", "secondary", "button"]) => 8,
-        Some(_) => 0,
-        None if property.starts_with("background") => 2,
-        None => usize::from(!has(&["shadow"])),
-    }
-}
-
-fn resolved<'a>(mut value: &'a str, variables: &HashMap<&str, &'a str>) -> Option<Rgb> {
-    for _ in 0..4 {
-        let Some((_, reference)) = value.split_once("var(") else { return parse(value) };
-        value = variables.get(reference.split([')', ',']).next()?.trim())?;
-    }
-    None
-}
-
-/// The first colour in a CSS value: `#rgb`, `#rrggbb`, `rgb()`, `hsl()`, or the bare three numbers that site builders keep in
-/// variables. `None` if it is mostly transparent.
+/// The first colour in a CSS value: a name, `#rrggbb`, a function such as `rgb()` or `oklch()`, or the bare three numbers that
+/// site builders keep in variables. `None` if it is mostly transparent.
 pub fn parse(value: &str) -> Option<Rgb> {
     let value = value.split("!important").next()?.trim().to_ascii_lowercase();
     if value.contains("url(") {
         return None;
     }
-    if let Some((_, rest)) = value.split_once('#') {
-        let digits: Vec<u8> = rest.chars().map_while(|c| u8::try_from(c.to_digit(16)?).ok()).collect();
-        return match *digits.as_slice() {
-            [red, green, blue] | [red, green, blue, 12..=15] => Some([red * 17, green * 17, blue * 17]),
-            [a, b, c, d, e, f] | [a, b, c, d, e, f, 12..=15, _] => Some([a * 16 + b, c * 16 + d, e * 16 + f]),
-            _ => None,
-        };
-    }
-    let function = ["rgb(", "rgba(", "hsl(", "hsla("].iter().find_map(|name| value.split_once(name));
-    let inside = function.map_or(Some(value.as_str()), |(_, rest)| rest.split(')').next())?;
-    let parts = inside.split([',', ' ', '/']).filter(|part| !part.is_empty());
-    let numbers = parts.map(|part| part.trim_end_matches("deg").trim_end_matches('%').parse::<f32>().ok());
-    let numbers: Vec<f32> = numbers.collect::<Option<_>>()?;
-    let (first, second, third) = match *numbers.as_slice() {
-        [first, second, third] => (first, second, third),
-        [first, second, third, alpha] if function.is_some() && alpha >= 0.75 => (first, second, third),
-        _ => return None,
-    };
-    let is_hsl = !value.contains("rgb") && inside.matches('%').count() >= 2;
-    let channels = if is_hsl { from_hsl(first, second / 100.0, third / 100.0) } else { [first, second, third] };
-    // the cast saturates
-    Some(channels.map(|channel| channel.round() as u8))
-}
-
-/// CSS Color 4, section 7.1.
-fn from_hsl(hue: f32, saturation: f32, lightness: f32) -> [f32; 3] {
-    [0.0, 8.0, 4.0].map(|offset: f32| {
-        let sector = (offset + hue / 30.0).rem_euclid(12.0);
-        let reach = saturation * lightness.min(1.0 - lightness);
-        255.0 * (lightness - reach * (sector - 3.0).min(9.0 - sector).clamp(-1.0, 1.0))
-    })
+    let value =
+        value.split_once("gradient(").and_then(|(_, rest)| css::in_brackets(rest)).map_or(&*value, |(stops, _)| stops);
+    // the parser would take a word such as `fade` for hex digits
+    let parts = css::pieces(value, b" ,")
+        .map(|(part, _)| part)
+        .filter(|part| !part.bytes().all(|byte| byte.is_ascii_hexdigit()));
+    let bare = format!("{}({value})", if value.matches('%').count() == 2 { "hsl" } else { "rgb" });
+    let colour = parts.chain([bare.as_str()]).find_map(|part| csscolorparser::parse(part).ok())?;
+    let [red, green, blue, alpha] = colour.clamp().to_rgba8();
+    (alpha >= 190).then_some([red, green, blue])
 }
 
 /// Not black, white, grey or a pale background.
@@ -133,6 +226,10 @@ pub(crate) fn is_colourful([red, green, blue]: Rgb) -> bool {
     high - low >= 30 && low < 200
 }
 
-fn is_near(one: Rgb, other: Rgb) -> bool {
-    one.into_iter().zip(other).map(|(one, other)| u32::from(one.abs_diff(other))).sum::<u32>() < 90
+/// Whether people would call two colours the same, one a little lighter perhaps.
+pub(crate) fn is_shade(one: Rgb, other: Rgb) -> bool {
+    let hue = |[red, green, blue]: Rgb| csscolorparser::Color::from_rgba8(red, green, blue, 255).to_hsla()[0];
+    let turn = (hue(one) - hue(other)).abs();
+    let distance: u32 = one.into_iter().zip(other).map(|(one, other)| u32::from(one.abs_diff(other))).sum();
+    distance < 50 || (turn.min(360.0 - turn) < 16.0 && distance < 160)
 }

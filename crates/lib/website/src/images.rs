@@ -1,35 +1,46 @@
-//! The images of a page that may be photos or its logo.
+//! The images of a page that may be photos, and the text that belongs to each.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::ops::Range;
 
 use url::Url;
 
-use crate::dom::{Dom, Node};
+use crate::dom::{BODY, Dom, Node};
 use crate::links::{self, resolve};
+use crate::text::{self, Line};
 use crate::words::{self, DECORATION, NO_DESCRIPTION};
-use crate::{Page, clutter, topics};
+use crate::{Page, clutter, css, topics};
 
 const IMAGES_MAX: usize = 60;
 /// The width that is asked for where a page offers several.
 const WIDTH: u32 = 1_200;
 const CONTEXT_MAX: usize = 300;
 const ALT_MAX: usize = 300;
-/// How many nodes before and after an image are searched for its heading.
-const NEAR: usize = 120;
+/// In letters. A box without a heading that has more is a page's text, and not about one photo.
+const BOX_MAX: usize = 1_000;
+const PARTNERS: &str = "sponsor* partner partners logos";
 /// Scripts that load images late keep the real URL in one of these, and a placeholder in `src`.
-const SOURCES: &[&str] = &["data-lazy-src", "data-src", "data-original", "data-image", "src"];
+const SOURCES: &[&str] = &["data-lazy-src", "data-src", "data-lazy", "data-original", "data-image", "src"];
 const SOURCE_SETS: &[&str] = &["data-lazy-srcset", "data-srcset", "srcset"];
-const BACKGROUNDS: &[&str] = &["data-bg", "data-background", "data-bg-image", "data-image-src"];
+const BACKGROUNDS: &[&str] = &[
+    "data-bg",
+    "data-background",
+    "data-bg-image",
+    "data-background-image",
+    "data-image-src",
+    "data-setbg",
+    "data-thumbnail",
+    "poster",
+];
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Image {
     pub url: Url,
     /// Its alt text or caption. May be empty.
     pub alt: String,
-    /// The heading right next to it, if that names something.
+    /// The heading of its own box, if that names something.
     pub heading: String,
-    /// The nearest heading and the text below it.
+    /// The text of its own box, with the heading or caption on the first line. Empty if it shares its box.
     pub context: String,
     pub page: Url,
 }
@@ -41,81 +52,145 @@ impl Image {
 }
 
 /// The photos of all pages without repeats. The pages take turns, and described photos come first.
+///
+/// The backgrounds of `style_sheets` come last. Pages that were [refined](crate::site::refine) already have those that they use.
 pub fn photos(pages: &[Page], style_sheets: &[(Url, String)]) -> Vec<Image> {
     let mut all: Vec<(usize, Image)> = pages.iter().flat_map(|page| page.photos.iter().cloned().enumerate()).collect();
     if let Some(home) = pages.first() {
         let backgrounds =
-            style_sheets.iter().flat_map(|(base, css)| css_urls(css).filter_map(|url| resolve(url, Some(base))));
-        let photos = backgrounds.filter(|url| ["jpg", "jpeg", "webp"].contains(&links::extension(url).as_str()));
-        let photos = photos.filter(|url| !is_decoration(url, "")).take(4);
+            style_sheets.iter().flat_map(|(base, css)| css::urls(css).filter_map(|url| resolve(url, Some(base))));
+        let photos = backgrounds.filter(|url| is_jpeg_or_webp(url) && !is_decoration(url, "")).take(4);
         all.extend(photos.map(|url| (IMAGES_MAX, Image::bare(url, &home.url))));
     }
-    all.sort_by_key(|(place, image)| (image.alt.is_empty(), image.context.is_empty(), *place));
+    // a banner that stands beside several texts belongs to none
+    let disagree = |titles: &HashSet<String>| {
+        let shortest = titles.iter().min_by_key(|title| title.len()).map_or("", |title| title);
+        titles.iter().any(|title| !title.contains(shortest))
+    };
+    let mut titles: HashMap<Url, HashSet<String>> = HashMap::new();
+    for (_, image) in all.iter().filter(|(_, image)| !image.context.is_empty()) {
+        titles.entry(image.url.clone()).or_default().extend(image.context.lines().next().map(str::to_lowercase));
+    }
+    for (_, image) in all.iter_mut().filter(|(_, image)| titles.get(&image.url).is_some_and(disagree)) {
+        (image.heading, image.context) = Default::default();
+    }
+    // a PNG is more often a drawing
+    all.sort_by_key(|(place, image)| {
+        let lacks = [image.context.is_empty(), image.context.is_empty() && image.alt.is_empty()];
+        let is_drawing = links::extension(&image.url) == "png" && image.alt.is_empty();
+        (lacks.into_iter().filter(|lacks| *lacks).count() + 2 * usize::from(is_drawing), *place)
+    });
     let mut seen: HashSet<Url> = pages.iter().flat_map(|page| &page.logos).cloned().collect();
     all.into_iter().map(|(_, image)| image).filter(|image| seen.insert(image.url.clone())).collect()
 }
 
-pub(crate) fn read_photos(dom: &Dom, base: &Url, page: &Url) -> Vec<Image> {
-    let images = dom.all().filter(|(_, node)| !node.unseen && !node.name.is_empty()).filter_map(|(at, node)| {
-        let url = if node.name == "img" {
-            enlarged(dom, at, base).or_else(|| source(node, base))
-        } else {
-            background(node, base)
-        }?;
-        let is_tiny =
-            ["width", "height"].iter().any(|side| node.get(side).parse().is_ok_and(|pixels: u32| pixels < 50));
-        if is_tiny
-            || is_decoration(&url, if node.name == "img" { node.get("class") } else { "" })
-            || clutter::is_in_margin(dom, at)
-        {
-            return None;
-        }
-        let (heading, context) = surroundings(dom, at);
-        Some(Image { alt: alt(dom, at, node), url, heading, context, page: page.clone() })
-    });
-    images.take(IMAGES_MAX).collect()
+fn is_jpeg_or_webp(url: &Url) -> bool {
+    ["jpg", "jpeg", "webp"].contains(&links::extension(url).as_str())
 }
 
-/// The images near the top that are called a logo or lead to the home page.
-pub(crate) fn read_logos(dom: &Dom, base: &Url) -> Vec<Url> {
-    let mut logos: Vec<(bool, Url)> = Vec::new();
-    for (place, (at, node)) in dom.named("img").filter(|(_, node)| !node.unseen).take(8).enumerate() {
-        let Some(url) = source(node, base) else { continue };
-        let around = || dom.ancestors(at).take(3).map(|(_, node)| node).filter(|node| node.name != "body");
-        let labels: String = around().chain([node]).map(Node::labels).collect();
-        let is_named = says_logo(&format!("{labels} {} {}", node.get("alt"), links::file_name(&url)));
-        let link = around().find(|node| node.name == "a").and_then(|link| base.join(link.get("href")).ok());
-        let is_home = |link: &Url| base.join(".").is_ok_and(|home| links::identity(&home) == links::identity(link));
-        let in_header = dom.ancestors(at).any(|(_, node)| ["header", "nav"].contains(&node.name.as_str()));
-        let is_brand =
-            place == 0 && (link.as_ref().is_some_and(is_home) || (in_header && links::extension(&url) == "png"));
-        // partners' logos lead to their sites, or come later
-        if is_brand
-            || (is_named && (place < 3 || in_header) && link.is_none_or(|link| links::is_same_site(&link, base)))
-        {
-            // a white logo is made for a dark header, and vanishes elsewhere
-            let is_white = words::has(&words::spaced(&links::file_name(&url)), "white weiss light negative inverse");
-            logos.push((is_white, url));
+pub(crate) fn read(dom: &Dom, lines: &[Line], base: &Url, page: &Url) -> Vec<Image> {
+    let is_shown =
+        |node: &Node| !node.unseen || (node.name == "video" && !node.parent.is_some_and(|at| dom.node(at).unseen));
+    let found = dom.elements().filter(|(_, node)| is_shown(node)).filter_map(|(at, node)| {
+        let is_image = node.name == "img";
+        let url =
+            if is_image { enlarged(dom, at, base).or_else(|| source(dom, at, base)) } else { background(node, base) }?;
+        let is_tiny =
+            ["width", "height"].iter().any(|side| node.get(side).parse().is_ok_and(|pixels: u32| pixels < 50));
+        let alt = Some(node.get("alt")).filter(|alt| alt.split(' ').count() <= 2).unwrap_or_default();
+        let labels = if is_image { format!("{} {alt}", node.labels) } else { String::new() };
+        let is_partner =
+            dom.ancestors(at).take(6).any(|(at, node)| at > BODY && node.letters < 200 && node.is_called(PARTNERS));
+        (!is_tiny && !is_partner && !is_decoration(&url, &labels)).then_some((at, url))
+    });
+    let mut found: Vec<(usize, Url)> = found.collect();
+    found.dedup_by(|next, first| next.1 == first.1 && next.0 - first.0 < 10);
+    let places: Vec<usize> = found.iter().map(|(at, _)| *at).collect();
+    let own = found.into_iter().filter(|(at, _)| !clutter::is_in_margin(dom, *at)).take(IMAGES_MAX);
+    let image = |(at, url): (usize, Url)| {
+        let own = own_lines(dom, lines, &places, at);
+        let title = own.iter().find(|line| line.is_heading());
+        let heading = title.and_then(|title| topics::topic(&title.text, "")).unwrap_or_default();
+        Image { alt: alt(dom, at, &url), heading, context: context(own), url, page: page.clone() }
+    };
+    own.map(image).collect()
+}
+
+/// The lines of the smallest box around a photo that has any, if they are about this photo alone. `photos` are all photos' nodes.
+fn own_lines<'a>(dom: &Dom, lines: &'a [Line], photos: &[usize], at: usize) -> &'a [Line] {
+    let count = |nodes: Range<usize>| {
+        let within = photos.partition_point(|at| *at < nodes.start)..photos.partition_point(|at| *at < nodes.end);
+        match *photos.get(within).unwrap_or_default() {
+            // a product's second photo, which is shown under the pointer
+            [one, other] if link(dom, one).is_some() && link(dom, one) == link(dom, other) => 1,
+            ref all => all.len(),
         }
+    };
+    let mut boxes = dom.upwards(at).map(|(at, node)| (at, node, text::within(lines, dom.span(at))));
+    let Some((outer, node, range)) = boxes.find(|(.., range)| !range.is_empty()) else { return &[] };
+    let own = lines.get(range).unwrap_or_default();
+    let headings = own.iter().filter(|line| line.is_heading()).count();
+    let is_titled = own.first().is_some_and(Line::is_heading);
+    // a card may have a second heading for a role or a subtitle
+    let has_subtitle = matches!(own, [one, other, ..] if other.is_heading() && one.kind != other.kind && headings == 2);
+    if outer > BODY && count(dom.span(outer)) == 1 && (headings <= 1 || (has_subtitle && own.len() <= 4)) {
+        let is_backdrop = outer == at && node.letters > CONTEXT_MAX;
+        return if !is_backdrop && (is_titled || (headings == 0 && node.letters <= BOX_MAX)) { own } else { &[] };
     }
-    logos.sort_by_key(|(is_white, _)| *is_white);
-    logos.into_iter().map(|(_, url)| url).collect()
+    // without boxes, a photo between a heading and its text is theirs
+    let next = own.partition_point(|line| line.at < at);
+    let Some([heading, below @ ..]) = next.checked_sub(1).and_then(|heading| own.get(heading..)) else { return &[] };
+    let length = below.iter().take_while(|line| !line.is_heading()).count();
+    let end = below.get(length).map_or(node.end, |line| line.at);
+    let is_between = heading.is_heading() && length > 0 && headings > 1 && count(heading.at..end) == 1;
+    own.get(next - 1..next + length).filter(|_| is_between).unwrap_or_default()
+}
+
+fn link(dom: &Dom, at: usize) -> Option<usize> {
+    dom.ancestors(at).take(4).find(|(_, node)| node.name == "a").map(|(at, _)| at)
+}
+
+fn context(lines: &[Line]) -> String {
+    let (mut kept, mut room) = (Vec::new(), CONTEXT_MAX);
+    for line in lines {
+        if room < 30 {
+            break;
+        }
+        let text = feeds::one_line(&line.text, room);
+        // a row's name stands for the heading
+        let text = if kept.is_empty() { text.replacen(" | ", "\n", 1) } else { text };
+        room = room.saturating_sub(text.chars().count() + 1);
+        kept.push(text);
+    }
+    kept.join("\n")
 }
 
 pub(crate) fn is_decoration(url: &Url, classes: &str) -> bool {
     let name = words::spaced(&format!("{} {classes}", links::file_name(url)));
-    ["svg", "gif", "ico"].contains(&links::extension(url).as_str()) || words::has(&name, DECORATION) || says_logo(&name)
+    ["svg", "gif", "ico", "avif"].contains(&links::extension(url).as_str())
+        || words::has(&name, DECORATION)
+        || says_logo(&name)
 }
 
 /// In several languages, the word for speech therapy starts like that too.
-fn says_logo(text: &str) -> bool {
+pub(crate) fn says_logo(text: &str) -> bool {
     text.to_lowercase().replace("logop", "").contains("logo")
 }
 
-fn source(node: &Node, base: &Url) -> Option<Url> {
-    let from_set = SOURCE_SETS.iter().filter_map(|name| best_of_set(node.get(name)));
-    let mut candidates = from_set.chain(SOURCES.iter().map(|name| node.get(name)));
-    candidates.find_map(|link| resolve(&link.replace("{width}", &WIDTH.to_string()), Some(base))).map(full_size)
+/// The file of an `img` element.
+pub(crate) fn source(dom: &Dom, at: usize, base: &Url) -> Option<Url> {
+    let file = |node: &Node| {
+        let from_set = SOURCE_SETS.iter().filter_map(|name| best_of_set(node.get(name)));
+        let candidates = from_set.chain(SOURCES.iter().map(|name| node.get(name)));
+        let mut urls = candidates.filter_map(|link| resolve(&link.replace("{width}", &WIDTH.to_string()), Some(base)));
+        urls.find(|url| links::extension(url) != "avif")
+    };
+    let picture = dom.ancestors(at).take(2).find(|(_, node)| node.name == "picture");
+    let sources = picture.into_iter().flat_map(|(at, _)| dom.inside(at).take(20));
+    let mut sources = sources.filter(|node| node.name == "source" && !node.get("type").contains("avif"));
+    let own = file(dom.node(at));
+    let is_stand_in = own.as_ref().is_none_or(|url| is_decoration(url, ""));
+    is_stand_in.then(|| sources.find_map(file)).flatten().or(own).map(full_size)
 }
 
 /// A thumbnail in a gallery links to its photo.
@@ -125,15 +200,11 @@ fn enlarged(dom: &Dom, at: usize, base: &Url) -> Option<Url> {
         .filter(|url| ["jpg", "jpeg", "png", "webp"].contains(&links::extension(url).as_str()))
 }
 
-fn background(node: &Node, base: &Url) -> Option<Url> {
-    let lazy = BACKGROUNDS.iter().map(|name| node.get(name)).find(|value| !value.is_empty() && !value.starts_with('#'));
-    let link =
-        lazy.map(|value| css_urls(value).next().unwrap_or(value)).or_else(|| css_urls(node.get("style")).next())?;
+pub(crate) fn background(node: &Node, base: &Url) -> Option<Url> {
+    let lazy = BACKGROUNDS.iter().map(|name| node.get(name)).find(|value| value.contains(['.', '/']));
+    let styled = Some(node.style.get("background-image")).filter(|link| *link != "none");
+    let link = lazy.map(|value| css::urls(value).next().unwrap_or(value)).or(styled)?;
     resolve(link, Some(base)).map(full_size)
-}
-
-fn css_urls(css: &str) -> impl Iterator<Item = &str> {
-    css.split("url(").skip(1).filter_map(|rest| Some(rest.split_once(')')?.0.trim().trim_matches(['"', '\''])))
 }
 
 /// The smallest candidate of a `srcset` that is wide enough, or else the largest. A URL may contain commas.
@@ -173,50 +244,30 @@ fn full_size(mut url: Url) -> Url {
     url
 }
 
-fn alt(dom: &Dom, at: usize, node: &Node) -> String {
-    let figure = dom.ancestors(at).take(3).find(|(_, node)| node.name == "figure");
-    let caption =
-        figure.and_then(|(at, _)| dom.within(dom.span(at)).take(NEAR).find(|(_, node)| node.name == "figcaption"));
+fn alt(dom: &Dom, at: usize, url: &Url) -> String {
+    let node = dom.node(at);
+    let figure = dom.ancestors(at).take(4).find(|(_, node)| node.name == "figure");
+    let caption = figure.and_then(|(at, _)| dom.children(at).take(20).find(|(_, node)| node.name == "figcaption"));
     let caption = caption.map(|(at, _)| dom.text(dom.span(at), ALT_MAX)).unwrap_or_default();
-    let texts = [node.get("alt"), &caption, node.get("title"), node.get("aria-label")];
+    // a section's label doesn't describe its background
+    let label = |name| if node.letters == 0 { node.get(name) } else { "" };
+    let file = links::file_name(url).to_lowercase();
     // what follows a bar is keywords for search engines
-    texts
+    [node.get("alt"), &caption, label("title"), label("aria-label")]
         .into_iter()
         .map(|text| feeds::one_line(text.split('|').next().unwrap_or_default(), ALT_MAX))
-        .find(|text| describes(text))
+        .find(|text| describes(text, &file))
         .unwrap_or_default()
 }
 
 /// Not a file's name, and not just "Image 3".
-fn describes(text: &str) -> bool {
+fn describes(text: &str, file: &str) -> bool {
     let lower = text.to_lowercase();
-    let is_file = [".jpg", ".jpeg", ".png", ".webp", ".heic"].iter().any(|extension| lower.ends_with(extension))
-        || (!text.contains(' ') && text.contains(|c: char| c == '_' || c.is_ascii_digit()));
+    let is_code = |word: &str| word.matches(|c: char| c.is_ascii_digit()).count() >= 5 || word.contains('_');
+    let is_file = [".jpg", ".jpeg", ".png", ".webp", ".heic"].iter().any(|extension| lower.contains(extension))
+        || text.split(' ').any(is_code)
+        || ["whatsapp image", "screenshot", "screen shot"].iter().any(|start| lower.starts_with(start))
+        || (!text.contains(' ') && text.contains(|c: char| c.is_ascii_digit()))
+        || (!text.contains(' ') && text.contains('-') && (file.starts_with(&lower) || lower == text));
     !is_file && !words::has_only(&words::spaced(text), &[NO_DESCRIPTION])
-}
-
-/// The heading that an image belongs to, and the text from there on.
-fn surroundings(dom: &Dom, at: usize) -> (String, String) {
-    let is_heading = |(_, node): &(usize, &Node)| !node.unseen && node.heading_level().is_some() && node.letters > 0;
-    let has_text = |range: Range<usize>| {
-        dom.within(range).any(|(_, node)| node.name.is_empty() && !node.unseen && node.letters > 0)
-    };
-    let mut around = dom.ancestors(at).take_while(|(_, node)| node.letters <= CONTEXT_MAX);
-    let card = around
-        .find(|(at, node)| node.letters >= 60 || dom.within(dom.span(*at)).take(NEAR).any(|node| is_heading(&node)));
-    let card = card.map(|(at, _)| dom.span(at)).filter(|card| dom.within(card.clone()).filter(is_heading).count() <= 1);
-    let before = dom.within(at.saturating_sub(NEAR)..at).rfind(is_heading);
-    let after = dom.within(at..at + NEAR).find(is_heading);
-    let in_card = card.clone().and_then(|card| dom.within(card).find(is_heading));
-    let directly_before = before.filter(|(_, node)| !has_text(node.end..at));
-    let directly_after = after.filter(|(start, _)| !has_text(at..*start));
-    let own = in_card.or(directly_before).or(directly_after);
-    let title = own.and_then(|(start, _)| topics::topic(&dom.text(dom.span(start), 100), "")).unwrap_or_default();
-    let heading = own.or(before);
-    let start = heading.map_or(at, |(start, _)| start);
-    // up to the next heading that follows some text
-    let body = heading.map_or(at, |(_, node)| node.end).max(at);
-    let end = dom.within(body..body + NEAR).filter(is_heading).find(|(next, _)| has_text(body..*next));
-    let range = card.unwrap_or(start..end.map_or(body + NEAR, |(end, _)| end));
-    (title, dom.text(range, CONTEXT_MAX))
 }

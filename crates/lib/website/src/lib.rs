@@ -1,18 +1,24 @@
 //! Finds out from a business's web pages who it is: its name, logo, colours, facts, photos and topics (ADR 185).
 //!
-//! A page is untrusted input. Every text that comes out is bounded plain text, and every URL is `http` or `https`. The caller
-//! does the requests: this crate does no I/O.
+//! A page is untrusted input. Every text that comes out is bounded plain text, and every URL is `http` or `https`, but for a
+//! logo that is drawn in the page. The caller does the requests: this crate does no I/O.
 
 mod clutter;
 pub mod colours;
+mod css;
 mod dom;
 pub mod images;
 pub mod links;
+pub mod logo;
+mod name;
 mod page;
 pub mod picture;
 pub mod profile;
 mod robots;
+pub mod site;
 pub mod structured;
+pub mod svg;
+mod text;
 pub mod topics;
 mod words;
 

@@ -10,6 +10,8 @@ use crate::dom::Dom;
 use crate::words::{self, ABOUT, CONTACT, EVENTS, GALLERY, NEVER, NEVER_ALONE, NEWS, OFFER, PRICES};
 
 const LINKS_MAX: usize = 500;
+const LANGUAGES: &str =
+    "ar bg ca cs da de el en es et eu fi fr gl he hr hu it ja ko lt lv nb nl no pl pt ro ru sk sl sr sv th tr uk vi zh";
 const PAGE_EXTENSIONS: &[&str] = &["", "html", "htm", "php", "asp", "aspx", "shtml", "jsp"];
 
 /// What a link leads to, the most useful first.
@@ -99,6 +101,11 @@ pub(crate) fn extension(url: &Url) -> String {
 }
 
 pub(crate) fn read(dom: &Dom, base: &Url) -> Vec<Link> {
+    let language = primary(dom.node(0).get("lang"));
+    let is_other = |tag: &str| !language.is_empty() && !["", "x", &language].contains(&primary(tag).as_str());
+    let declared = dom.elements().filter(|(_, node)| is_other(node.get("hreflang")));
+    let translations: HashSet<String> =
+        declared.filter_map(|(_, node)| Some(identity(&resolve(node.get("href"), Some(base))?))).collect();
     let links = dom.all().filter_map(|(at, node)| {
         let target = match node.name.as_str() {
             "a" | "area" => node.get("href"),
@@ -106,7 +113,7 @@ pub(crate) fn read(dom: &Dom, base: &Url) -> Vec<Link> {
             "object" => node.get("data"),
             _ => return None,
         };
-        let url = resolve(target, Some(base))?;
+        let url = resolve(target, Some(base)).filter(|url| !translations.contains(&identity(url)))?;
         let text = dom.text(dom.span(at), 80);
         let is_pdf = extension(&url) == "pdf";
         let path = percent_decode_str(url.path()).decode_utf8_lossy().into_owned();
@@ -146,14 +153,16 @@ pub(crate) fn subject(spaced: &str) -> Option<Subject> {
 /// The first page is the home page. Pages must be on its site, while a PDF may be on a file host.
 pub fn worth_reading(pages: &[Page], tried: &[Url]) -> Vec<Link> {
     let Some(home) = pages.first() else { return Vec::new() };
-    let folder = folder(home);
+    let (folder, language) = (folder(home), primary(&home.language));
     let mut seen: HashSet<String> = tried.iter().chain(pages.iter().map(|page| &page.url)).map(identity).collect();
     let mut links: Vec<&Link> = pages.iter().flat_map(|page| &page.links).collect();
     links.retain(|link| match (link.is_pdf, is_same_site(&link.url, &home.url)) {
         (true, is_own) => {
             matches!(link.subject, Subject::Offer | Subject::Events) || (is_own && link.subject == Subject::Other)
         }
-        (false, is_own) => is_own && link.url.path().starts_with(&folder) && !is_translation(&link.url, &folder),
+        (false, is_own) => {
+            is_own && link.url.path().starts_with(&folder) && !is_translation(&link.url, &folder, &language)
+        }
     });
     // a page that two links lead to has the better one's subject
     links.sort_by_cached_key(|link| {
@@ -189,9 +198,22 @@ fn folder(home: &Page) -> String {
     if has_pages { folder } else { "/".to_owned() }
 }
 
-fn is_translation(url: &Url, folder: &str) -> bool {
-    let first = url.path().strip_prefix(folder).and_then(|rest| rest.split(['/', '.']).next()).unwrap_or_default();
-    let language =
-        first.split_once('-').filter(|(_, region)| region.len() == 2).map_or(first, |(language, _)| language);
-    ["en", "de", "es", "fr", "pt", "it", "nl"].contains(&language)
+/// `de` for `de-AT`.
+pub(crate) fn primary(language: &str) -> String {
+    language.split(['-', '_']).next().unwrap_or_default().to_ascii_lowercase()
+}
+
+/// Whether a URL names another language than the site's own: `/de/`, `/pl.html`, `/menu-fr.html` or `?lang=es`.
+fn is_translation(url: &Url, folder: &str, own: &str) -> bool {
+    let rest = url.path().strip_prefix(folder).unwrap_or_default();
+    let first = rest.split(['/', '.']).next().unwrap_or_default();
+    let first = first.split_once('-').filter(|(_, region)| region.len() == 2).map_or(first, |(language, _)| language);
+    let stem = rest.rsplit_once('.').map_or(rest, |(stem, _)| stem);
+    // "it" and "no" also end English titles
+    let last = stem.rsplit_once(['-', '_', '.']).map(|(_, last)| last).filter(|last| !["it", "no"].contains(last));
+    let asked = url.query_pairs().find(|(name, _)| name.starts_with("lang")).map(|(_, value)| primary(&value));
+    [Some(first), last, asked.as_deref()]
+        .into_iter()
+        .flatten()
+        .any(|code| code != own && LANGUAGES.split(' ').any(|known| known == code))
 }

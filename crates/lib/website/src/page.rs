@@ -1,15 +1,23 @@
 //! Everything that is read from one page.
 
+use std::collections::HashMap;
+use std::sync::Arc;
+
 use serde_json::Value;
 use url::Url;
 
+use crate::colours::Palette;
+use crate::css::{self, Sheet};
 use crate::dom::Dom;
 use crate::images::{self, Image};
 use crate::links::{self, Link, resolve};
-use crate::{clutter, colours, topics, words};
+use crate::text::{self, Section};
+use crate::{clutter, colours, logo, name, topics, words};
 
+const FRAMEWORKS: &str = include_str!("css/frameworks.css");
 /// A page with fewer words says nothing about a business.
 const WORDS_MIN: usize = 12;
+const STYLE_SHEETS_MAX: usize = 60;
 
 #[derive(Debug, Clone)]
 pub struct Page {
@@ -31,6 +39,14 @@ pub struct Page {
     /// It runs scripts or asks for them.
     pub has_scripts: bool,
     pub json_ld: Vec<Value>,
+    /// It is read again once its style sheets are there.
+    pub(crate) html: Arc<str>,
+    /// With those of libraries.
+    pub(crate) all_style_sheets: Vec<Url>,
+    has_text: bool,
+    pub(crate) sections: Vec<Section>,
+    pub(crate) palette: Palette,
+    pub(crate) names: name::Clues,
     pub(crate) site_name: String,
     pub(crate) description: String,
     pub(crate) first_heading: String,
@@ -43,11 +59,17 @@ pub struct Page {
 }
 
 impl Page {
+    /// Knows only the page's own styles. [`refine`](crate::site::refine) adds those of its style sheets.
     pub fn read(html: &str, url: &Url) -> Self {
-        let mut dom = Dom::parse(html);
+        Self::styled(html.into(), url, &HashMap::new())
+    }
+
+    pub(crate) fn styled(html: Arc<str>, url: &Url, sheets: &HashMap<&Url, Sheet>) -> Self {
+        let mut dom = Dom::parse(&html);
         let base =
             dom.named("base").find_map(|(_, node)| resolve(node.get("href"), Some(url))).unwrap_or_else(|| url.clone());
-        let (links, logos) = (links::read(&dom, &base), images::read_logos(&dom, &base));
+        let all_style_sheets = apply_styles(&mut dom, &base, sheets);
+        let links = links::read(&dom, &base);
         let linked = |relation: &'static str| {
             let has_relation =
                 move |rel: &str| rel.split_whitespace().any(|one| one.to_ascii_lowercase().starts_with(relation));
@@ -59,7 +81,7 @@ impl Page {
         let icons = icons.into_iter().map(|(_, url)| url).collect();
         let feeds =
             linked("alternate").filter(|(node, url)| is_feed(node.get("type"), url)).map(|(_, url)| url).collect();
-        let style_sheets = linked("stylesheet").map(|(_, url)| url).filter(colours::is_own_style_sheet).collect();
+        let style_sheets = all_style_sheets.iter().filter(|url| colours::is_own_style_sheet(url)).cloned().collect();
         let manifest = linked("manifest").map(|(_, url)| url).next();
         let scripts = || dom.named("script").map(|(at, node)| (at, node.get("type").contains("ld+json")));
         // line breaks in strings are a common mistake
@@ -68,8 +90,13 @@ impl Page {
         let has_scripts = scripts().any(|(_, is_data)| !is_data);
         let inline = dom.all().map(|(_, node)| node.get("style").to_owned()).filter(|style| !style.is_empty());
         let css = dom.named("style").map(|(at, _)| dom.source(at)).chain(inline).collect::<Vec<_>>().join(";");
-        dom.hide(clutter::is_clutter);
-        let mut photos = images::read_photos(&dom, &base, url);
+        clutter::hide_invisible(&mut dom);
+        let (logos, names, palette) = (logo::read(&dom, &base), name::Clues::read(&dom, &base), Palette::read(&dom));
+        clutter::hide_furniture(&mut dom);
+        let lines = text::read(&dom);
+        let sections = text::sections(&dom, &lines);
+        let text = text::joined(&sections);
+        let mut photos = images::read(&dom, &lines, &base, url);
         let shared = resolve(&meta(&dom, &["og:image"]), Some(&base)).filter(|url| !images::is_decoration(url, ""));
         photos.extend(shared.map(|image| Image { alt: meta(&dom, &["og:image:alt"]), ..Image::bare(image, url) }));
         let refresh = meta(&dom, &["refresh"]);
@@ -77,7 +104,8 @@ impl Page {
         Self {
             url: url.clone(),
             title: feeds::one_line(&title, 200),
-            text: without_repeats(&tidy(&facts::read::page(&dom.html()).text)),
+            has_text: is_text(&text),
+            text,
             language: dom
                 .named("html")
                 .next()
@@ -91,6 +119,11 @@ impl Page {
             description: meta(&dom, &["description", "og:description"]),
             first_heading: dom.named("h1").next().map(|(at, _)| dom.text(dom.span(at), 100)).unwrap_or_default(),
             headings: topics::headings(&dom),
+            html,
+            all_style_sheets,
+            sections,
+            palette,
+            names,
             css,
             style_sheets,
             manifest,
@@ -109,11 +142,43 @@ impl Page {
         links::subject(&words::spaced(&links::file_name(&self.url))) == Some(links::Subject::Offer)
     }
 
+    /// Before what other pages have too was dropped.
     pub fn has_text(&self) -> bool {
-        // not every script has spaces between its words
-        self.text.split_whitespace().count() >= WORDS_MIN
-            || self.text.chars().filter(|c| !c.is_ascii()).count() >= 3 * WORDS_MIN
+        self.has_text || is_text(&self.text)
     }
+}
+
+fn is_text(text: &str) -> bool {
+    // not every script has spaces between its words
+    text.split_whitespace().count() >= WORDS_MIN || text.chars().filter(|c| !c.is_ascii()).count() >= 3 * WORDS_MIN
+}
+
+/// Returns the style sheets that the page links to or imports.
+fn apply_styles(dom: &mut Dom, base: &Url, loaded: &HashMap<&Url, Sheet>) -> Vec<Url> {
+    let mut own = vec![Sheet::parse(FRAMEWORKS, base)];
+    for (at, node) in dom.elements().filter(|(_, node)| node.is(&["style", "link"])) {
+        // to load a sheet late, pages preload it, or declare it for print until it is there
+        let applies = Sheet::is_for_screen(node.get("media")) || node.has("onload");
+        let rel = node.get("rel").to_ascii_lowercase();
+        if applies && node.name == "style" {
+            own.push(Sheet::parse(&dom.source(at), base));
+        } else if applies && !rel.contains("alternate") && (rel.contains("stylesheet") || node.get("as") == "style") {
+            own.extend(resolve(node.get("href"), Some(base)).map(Sheet::importing));
+        }
+    }
+    let (mut sheets, mut linked) = (Vec::new(), Vec::new());
+    for sheet in &own {
+        for url in &sheet.imports {
+            if linked.len() < STYLE_SHEETS_MAX && !linked.contains(url) {
+                linked.push(url.clone());
+                let imports = loaded.get(url).into_iter().flat_map(|sheet| &sheet.imports).take(STYLE_SHEETS_MAX);
+                sheets.extend(imports.chain([url]).filter_map(|url| loaded.get(url)));
+            }
+        }
+        sheets.push(sheet);
+    }
+    css::apply(dom, &sheets, base);
+    linked
 }
 
 /// The content of the first of these `<meta>` elements that has any.
@@ -136,27 +201,6 @@ fn side(sizes: &str) -> Option<u32> {
 fn is_feed(media_type: &str, url: &Url) -> bool {
     ["rss+xml", "atom+xml", "feed+json"].iter().any(|ending| media_type.ends_with(ending))
         && !["comments", "/collections/"].iter().any(|part| url.as_str().contains(part))
-}
-
-/// Without invisible characters and the copyright notice.
-pub(crate) fn tidy(text: &str) -> String {
-    let is_notice =
-        |line: &str| line.len() < 120 && (line.starts_with('©') || line.to_lowercase().starts_with("copyright"));
-    let lines = text.lines().map(|line| feeds::one_line(line, usize::MAX)).filter(|line| !is_notice(line));
-    lines.collect::<Vec<_>>().join("\n").trim().to_owned()
-}
-
-/// Themes repeat a product's name and price, and let the style sheet show one copy.
-fn without_repeats(text: &str) -> String {
-    let mut lines: Vec<&str> = Vec::new();
-    for line in text.lines() {
-        match lines.as_slice() {
-            [.., last] if *last == line => {}
-            [.., heading, badge] if *heading == line && line.starts_with('#') && !badge.starts_with('#') => {}
-            _ => lines.push(line),
-        }
-    }
-    lines.join("\n")
 }
 
 /// A web app manifest.

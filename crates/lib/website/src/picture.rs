@@ -60,16 +60,35 @@ impl Picture {
 
     /// The most frequent colour that isn't black, white or grey.
     pub fn main_colour(&self) -> Option<Rgb> {
+        self.colours().first().map(|(colour, _)| *colour)
+    }
+
+    /// The colours but black, white and grey, the most frequent first, each with its share of them.
+    pub(crate) fn colours(&self) -> Vec<(Rgb, f32)> {
         let mut similar: BTreeMap<Rgb, Vec<Rgb>> = BTreeMap::new();
-        for [red, green, blue, alpha] in self.samples.iter().copied() {
-            if alpha >= 200 && colours::is_colourful([red, green, blue]) {
-                similar.entry([red / 32, green / 32, blue / 32]).or_default().push([red, green, blue]);
+        let opaque = || {
+            self.samples.iter().filter(|[.., alpha]| *alpha >= 200).map(|[red, green, blue, _]| [*red, *green, *blue])
+        };
+        for colour in opaque().filter(|colour| colours::is_colourful(*colour)) {
+            similar.entry(colour.map(|channel| channel / 32)).or_default().push(colour);
+        }
+        let mut groups: Vec<Vec<Rgb>> = similar.into_values().collect();
+        groups.sort_by_key(|group| std::cmp::Reverse(group.len()));
+        let total: usize = groups.iter().map(Vec::len).sum();
+        let mut found: Vec<(Rgb, f32)> = Vec::new();
+        for mut group in groups {
+            group.sort_unstable();
+            let (Some(colour), share) = (group.get(group.len() / 2), group.len() as f32 / total as f32) else {
+                continue;
+            };
+            match found.iter_mut().find(|(known, _)| colours::is_shade(*known, *colour)) {
+                Some((_, known)) => *known += share,
+                None => found.push((*colour, share)),
             }
         }
-        let mut most =
-            similar.into_values().max_by_key(Vec::len).filter(|most| most.len() * 50 >= self.samples.len())?;
-        most.sort_unstable();
-        most.get(most.len() / 2).copied()
+        found.retain(|(_, share)| *share >= 0.1 && total * 50 >= opaque().count());
+        found.sort_by(|one, other| other.1.total_cmp(&one.1));
+        found
     }
 
     fn cells(&self) -> impl Iterator<Item = [usize; 3]> {

@@ -2,45 +2,19 @@
 
 use url::Url;
 
-use crate::links::{self, resolve};
+use crate::links::Subject;
+use crate::name::parts;
 use crate::structured::Business;
 use crate::topics::without_shouting;
-use crate::words::{self, FILLER, HOME};
-use crate::{Manifest, Page};
+use crate::words::{self, HOME};
+use crate::{Manifest, Page, links, logo, text};
 
 const NAME_MAX: usize = 80;
 const DESCRIPTION_MAX: usize = 400;
-const LOGOS_MAX: usize = 5;
 
-/// What the site calls itself, or else the part of the home page's title that is most like a name.
+/// The name that most of the site's titles, labels and texts agree on, or else its domain.
 pub fn name(pages: &[Page], business: &Business) -> String {
-    let Some(home) = pages.first() else { return String::new() };
-    let host = home.url.host_str().unwrap_or_default().trim_start_matches("www.");
-    let letters = |text: &str| words::spaced(text).replace(' ', "");
-    let is_name = |part: &&str| !words::has_only(&words::spaced(part), &[HOME, FILLER]);
-    let score = |part: &str| {
-        let in_titles = pages.iter().skip(1).filter(|page| page.title.contains(part)).count();
-        let in_host = letters(part).len() > 3 && letters(host).contains(&letters(part));
-        in_titles.min(2) + 3 * usize::from(in_host) + usize::from(letters(&home.first_heading) == letters(part))
-    };
-    // the first of equals
-    let best = |text| parts(text).into_iter().filter(is_name).rev().max_by_key(|part| score(part));
-    let declared = Some(business.name.as_str()).filter(is_name);
-    let name = declared
-        .or_else(|| [&home.site_name, &home.title, &home.first_heading].into_iter().find_map(|text| best(text)));
-    let name = name.unwrap_or(host);
-    let greetings = ["Welcome to ", "Willkommen bei ", "Willkommen im ", "Bienvenue chez ", "Bienvenidos a "];
-    let name = greetings.iter().find_map(|greeting| name.strip_prefix(greeting)).unwrap_or(name);
-    feeds::one_line(&without_shouting(name.trim_end_matches('!')), NAME_MAX)
-}
-
-/// The parts of a title such as `Menu | Harbour Bakery`.
-fn parts(title: &str) -> Vec<&str> {
-    let parts = title
-        .split(['|', '–', '—', '·', '•', '»'])
-        .flat_map(|part| part.split(" - "))
-        .flat_map(|part| part.split(": "));
-    parts.map(|part| part.trim_matches([' ', ':'])).filter(|part| !part.is_empty()).collect()
+    feeds::one_line(&crate::name::choose(pages, business), NAME_MAX)
 }
 
 /// What the home page says to search engines, or else its first paragraph.
@@ -49,9 +23,17 @@ pub fn description(home: &Page, business: &Business) -> String {
     declared.map_or_else(|| first_paragraph(&home.text), |text| shortened(text))
 }
 
+/// As [`description`], or else the first paragraph of the page about the business. The first page is the home page.
+pub fn description_of_site(pages: &[Page], business: &Business) -> String {
+    let is_about = |page: &&Page| links::subject(&words::spaced(&links::file_name(&page.url))) == Some(Subject::About);
+    let about = pages.iter().filter(is_about).map(|page| first_paragraph(&page.text));
+    let home = pages.first().map(|home| description(home, business));
+    home.into_iter().chain(about).find(|text| !text.is_empty()).unwrap_or_default()
+}
+
 pub fn first_paragraph(text: &str) -> String {
     let is_paragraph = |line: &&str| {
-        is_prose(line) && !line.starts_with('#') && !line.contains('|') && line.contains(['.', '!', '。'])
+        is_prose(line) && !line.starts_with(['#', '“']) && !line.contains('|') && line.contains(['.', '!', '。'])
     };
     text.lines().filter(is_paragraph).find(|line| line.len() >= 60).map(shortened).unwrap_or_default()
 }
@@ -85,28 +67,15 @@ pub fn name_in_text(text: &str) -> String {
 /// A pasted text without invisible characters.
 pub fn pasted(text: &str) -> String {
     // cells that are copied from a table come with tabs between them
-    crate::page::tidy(
-        &text
-            .replace("\r\n", "\n")
-            .replace('\r', "\n")
-            .lines()
-            .map(|line| line.trim().replace('\t', " | "))
-            .collect::<Vec<_>>()
-            .join("\n"),
-    )
+    let text = text.replace("\r\n", "\n").replace('\r', "\n");
+    let lines = text.lines().map(|line| feeds::one_line(&line.trim().replace('\t', " | "), usize::MAX));
+    lines.filter(|line| !text::is_notice(line)).collect::<Vec<_>>().join("\n").trim().to_owned()
 }
 
-/// The images that may be the logo, the most likely first. Sendoff can't draw SVG.
+/// The files that may be the logo, the most likely first.
+#[deprecated(note = "use `logo::candidates`, which also has a logo that is drawn in the page")]
 pub fn logos(home: &Page, business: &Business, manifest: &Manifest) -> Vec<Url> {
-    let declared = resolve(&business.logo, Some(&home.url));
-    let mut logos: Vec<Url> = Vec::new();
-    for url in declared.iter().chain(home.logos.iter().take(2)).chain(manifest.icons.first()).chain(&home.icons) {
-        if logos.len() < LOGOS_MAX && !logos.contains(url) && !["svg", "ico"].contains(&links::extension(url).as_str())
-        {
-            logos.push(url.clone());
-        }
-    }
-    logos
+    logo::candidates(home, business, manifest).into_iter().filter(|url| url.scheme() != "data").collect()
 }
 
 /// What a page's fact is called: its title without the site's name.
@@ -122,16 +91,14 @@ pub fn title(page: &Page, home: &Page, name: &str) -> String {
     }
 }
 
-/// A page's text without the header and footer that it shares with the home page.
+/// A page's text without what it shares with the home page.
+#[deprecated(note = "use `site::refine`, which compares all pages")]
 pub fn own_text(page: &Page, home: &Page) -> String {
-    if page.url == home.url {
-        return page.text.clone();
+    let (mut first, mut own) = (home.sections.clone(), page.sections.clone());
+    if page.url != home.url {
+        text::drop_repeats(&mut [&mut first, &mut own]);
     }
-    let same = |(one, other): &(&str, &str)| one == other;
-    let header = page.text.lines().zip(home.text.lines()).take_while(same).count();
-    let footer = page.text.lines().rev().zip(home.text.lines().rev()).take_while(same).count();
-    let own = page.text.lines().count().saturating_sub(header + footer);
-    page.text.lines().skip(header).take(own).collect::<Vec<_>>().join("\n").trim().to_owned()
+    text::joined(&own)
 }
 
 /// The town in the first postal address of a text: `79999 Auenfeld`, `Saltmouth SM1 4QB` or `Cedar Bluff, OR 97999`.

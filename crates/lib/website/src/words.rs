@@ -27,8 +27,12 @@ pub(crate) const CONSENT: &str = include_str!("../words/consent.txt");
 pub(crate) const DECORATION: &str = include_str!("../words/decoration.txt");
 /// Words that say nothing about an image.
 pub(crate) const NO_DESCRIPTION: &str = include_str!("../words/no-description.txt");
-/// The classes of the parts of a page that aren't the business's own words and photos.
-pub(crate) const MARGIN: &str = include_str!("../words/margin.txt");
+/// The titles and classes of somebody else's words.
+pub(crate) const REVIEWS: &str = include_str!("../words/reviews.txt");
+/// What tells a visitor how to use the page.
+pub(crate) const CONTROLS: &str = include_str!("../words/controls.txt");
+/// Who made the site.
+pub(crate) const CREDITS: &str = include_str!("../words/credits.txt");
 
 /// The text's words in lower case, with a space before and after each.
 pub(crate) fn spaced(text: &str) -> String {
@@ -39,11 +43,11 @@ pub(crate) fn spaced(text: &str) -> String {
 
 /// Whether a [`spaced`] text has a word of the list.
 pub(crate) fn has(spaced: &str, list: &str) -> bool {
-    list.split_whitespace().any(|entry| match entry.strip_suffix('*') {
-        Some(part) if !part.contains('_') => spaced.contains(part),
-        Some(part) => spaced.contains(&part.replace('_', " ")),
-        None if entry.contains('_') => spaced.contains(&format!(" {} ", entry.replace('_', " "))),
-        None => spaced.split(' ').any(|word| word == entry),
+    list.split_ascii_whitespace().any(|entry| {
+        let (part, is_open) = entry.strip_suffix('*').map_or((entry, false), |part| (part, true));
+        // most entries fail on their first word, which needs no copy
+        spaced.contains(part.split('_').next().unwrap_or(part))
+            && spaced.contains(&if is_open { part.to_owned() } else { format!(" {part} ") }.replace('_', " "))
     })
 }
 

@@ -151,6 +151,13 @@ fn a_price_above_a_card_s_heading_belongs_to_that_card() {
 }
 
 #[test]
+fn a_rule_ends_a_section_and_a_quotation_stays_whole() {
+    let text = "# Attic\nA room with a view of\n---\n€95\n# Guests\n“We paid for the Loft €60” — Joan";
+    assert_eq!(marked(&index(text), "The Attic is €80."), "The Attic is €80.");
+    assert!(index(text).passages().iter().any(|passage| passage.text().contains("“We paid for the Loft €60” — Joan")));
+}
+
+#[test]
 fn inline_elements_part_days_from_times_but_not_a_word_or_a_number() {
     let html = "<p><span>Mo.</span><span>9–17</span><p><span>Sa</span>9–12<p><span>T</span>ea <span>€</span><span>2.</span><span>50</span>";
     assert_eq!(page(html).text, "Mo. 9–17\nSa 9–12\nTea €2.50");

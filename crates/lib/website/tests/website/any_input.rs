@@ -5,7 +5,7 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use serde_json::{Value, json};
 use website::structured::{Business, Labels};
-use website::{Manifest, Robots, colours, images, links, profile, topics};
+use website::{Manifest, Robots, colours, images, links, logo, profile, svg, topics};
 
 use crate::{page, url};
 
@@ -16,7 +16,32 @@ fn made_of(pieces: &'static str) -> impl Strategy<Value = String> {
 }
 
 const HTML: &str = "<div>¦</div>¦<p>¦<h2>¦</h3>¦<a href='¦<img src='¦' srcset='¦'>¦<title>¦</title>¦<base href='¦<nav>¦<li>¦<table>¦\
-    <td>¦<form>¦<figure>¦<script>¦</script>¦javascript:x¦file:///x¦//a:b@x/¦/menu.pdf¦a.jpg 2x,¦logo.png¦Rye bread ¦\u{202e}¦&#0;¦ä | ";
+    <td>¦<form>¦<figure>¦<script>¦</script>¦javascript:x¦file:///x¦//a:b@x/¦/menu.pdf¦a.jpg 2x,¦logo.png¦Rye bread ¦\u{202e}¦&#0;¦ä | ¦\
+    <blockquote>¦<div class=testimonial>¦“¦” – ¦★★★★★¦£4¦02¦<br>¦<b>¦…¦(click)¦<footer>¦<svg class=logo>¦<noscript>¦<p hidden>";
+
+const CSS: &str = "p{color:¦a{background:¦--brand:¦var(--brand)¦var(¦#¦a3¦f¦rgb(¦oklch(¦9,¦50% ¦1e99¦)¦;¦{¦}¦.a¦ > ¦:not(¦[¦]¦\\¦\
+    /*¦@media (min-width:¦@import ¦url(¦\"¦ä¦!important";
+const SVG: &str = "<g id=a>¦</g>¦<use href=#a />¦<rect width=1e9 height='1' ¦<path d='M0 0L9 1e30z' ¦mask='url(#a)' ¦/>¦<mask id=a>¦\
+    <symbol id=a>¦<svg>¦transform='scale(0)' ¦<style>¦*{fill:url(#a)}¦<linearGradient id=a href=#a>";
+
+/// Each page takes a second or so. Work that grows with the square of its size would take many minutes.
+#[test]
+fn deep_and_repetitive_pages_are_read() {
+    let rules = format!("<style>{}</style>", "p div div div div div div div div{color:red}".repeat(2_000));
+    let variables = "<style>*{--a:var(--a) var(--a);color:var(--a)}</style>";
+    for (start, piece) in [
+        ("", "<div>a"),
+        ("", "<blockquote><h2>a</h2>"),
+        ("", "<table><td>a"),
+        ("", "<form><input>a"),
+        ("<div>", "<h2>a</h2><img src=a.jpg>"),
+        ("<p>", "<a href=/>a…</a><br>"),
+        (&format!("{rules}<p></p>"), "<div>a"),
+        (variables, "<b>a"),
+    ] {
+        page("/", &format!("{start}{}", piece.repeat(5_000)));
+    }
+}
 
 fn json_ld() -> impl Strategy<Value = Value> {
     let key = prop::sample::select(vec![
@@ -54,8 +79,8 @@ proptest! {
         prop_assert!(!texts.concat().contains(['\u{202e}', '\0']), "{:?}", texts);
         let photos = images::photos(&pages, &[]).into_iter().map(|photo| photo.url);
         let linked = links::worth_reading(&pages, &[]).into_iter().map(|link| link.url);
-        for url in photos.chain(linked).chain(profile::logos(&pages[0], &business, &Manifest::default())) {
-            prop_assert!(url.scheme().starts_with("http") && url.username().is_empty(), "{}", url);
+        for url in photos.chain(linked).chain(logo::candidates(&pages[0], &business, &Manifest::default())) {
+            prop_assert!((url.scheme().starts_with("http") || svg::embedded(url.as_str()).is_some()) && url.username().is_empty(), "{}", url);
         }
     }
 
@@ -68,9 +93,16 @@ proptest! {
     }
 
     #[test]
-    fn any_css_gives_valid_colours(css in made_of("color:¦--brand:¦var(--brand)¦#¦a3¦f¦rgb(¦hsl(¦9,¦50%,¦1e99¦)¦;¦{¦}")) {
-        let brand = colours::brand(&[&css], [css.as_str()].into_iter(), None);
+    fn any_css_gives_valid_colours(css in made_of(CSS)) {
+        let pages = [page("/", &format!("<style>{css}</style><p class=a>Rye <a href=/ style='{css}'>bread</a>"))];
+        let brand = colours::of_site(&pages, &Manifest::default(), None);
         prop_assert!(brand.len() <= 3 && brand.iter().all(|colour| colours::parse(colour).is_some() && colour.len() == 7));
+    }
+
+    #[test]
+    fn any_svg_gives_a_png_or_nothing(shapes in made_of(SVG)) {
+        let png = svg::to_png(format!("<svg viewBox='0 0 90 2'>{shapes}").as_bytes());
+        prop_assert!(png.is_none_or(|png| png.starts_with(b"\x89PNG")));
     }
 
     #[test]

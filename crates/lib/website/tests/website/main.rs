@@ -2,9 +2,11 @@
 #![expect(clippy::unwrap_used, reason = "it fails the test")]
 
 mod any_input;
+mod brand;
 mod pages;
 mod robots;
 mod structured;
+mod text;
 
 use url::Url;
 use website::Page;

@@ -1,7 +1,7 @@
 //! What is read from pages, as site builders mark them up.
 
 use website::structured::Business;
-use website::{Manifest, colours, images, links, profile, topics};
+use website::{Manifest, images, links, logo, profile, topics};
 
 use crate::{page, url};
 
@@ -74,6 +74,12 @@ fn the_real_file_is_found_behind_a_lazy_or_small_image() {
         (r#"<img srcset="/one.jpg, /two.jpg 2x">"#, "/two.jpg"),
         (r#"<img data-src="//cdn.example/a_{width}x.jpg">"#, "https://cdn.example/a_1200x.jpg"),
         (r#"<img src="/wp-content/uploads/rye-150x150.jpg">"#, "/wp-content/uploads/rye.jpg"),
+        (r#"<img><noscript>Turn on scripts<img src="/a.jpg"></noscript>"#, "/a.jpg"),
+        (r#"<picture><source srcset="/a.avif"><source srcset="/a.webp 800w"><img src="data:,"></picture>"#, "/a.webp"),
+        (
+            r#"<style>.hero { background: url(a.jpg) } .unused { background: url(b.jpg) }</style><p class=hero></p>"#,
+            "/a.jpg",
+        ),
         (r#"<a href="/large.jpg"><img src="/thumb.jpg"></a>"#, "/large.jpg"),
         (r#"<div style="background-image: url('/cover.webp')"></div>"#, "/cover.webp"),
         (
@@ -88,28 +94,31 @@ fn the_real_file_is_found_behind_a_lazy_or_small_image() {
 }
 
 #[test]
-fn a_photo_has_the_text_that_it_belongs_to() {
-    let html = r#"<h2>Rye</h2><img src="/1.jpg" alt="IMG_0042.JPG"><p>Dark and dense.</p>
-        <h2>Spelt</h2><p>Light and nutty.</p><figure><img src="/2.jpg"><figcaption>A loaf</figcaption></figure>
-        <div><img src="/3.jpg" alt="Buns on a tray | best buns | cheap buns"><h3>Buns</h3><p>Soft and sweet.</p></div>"#;
-    let photos = images::photos(&[page("/", html)], &[]);
-    let texts: Vec<[&str; 2]> = photos.iter().map(|photo| [photo.alt.as_str(), photo.context.as_str()]).collect();
-    assert_eq!(
-        texts,
-        [
-            ["A loaf", "Spelt Light and nutty. A loaf"],
-            ["Buns on a tray", "Buns Soft and sweet."],
-            ["", "Rye Dark and dense."]
-        ]
-    );
+fn a_photo_has_the_text_of_its_own_box_or_none() {
+    for (html, alt, context) in [
+        (
+            "<div><img src=a.jpg alt='Buns | best buns'><h3>Buns</h3><p>Soft.</p></div><h3>Rye</h3>",
+            "Buns",
+            "Buns\nSoft.",
+        ),
+        ("<figure><img src=a.jpg><figcaption>A loaf</figcaption></figure><p>Dark.", "A loaf", "A loaf"),
+        ("<h2>Rye</h2><img src=a.jpg alt=IMG_0042.JPG><p>Dark.</p><h2>Spelt</h2><p>Light.", "", "Rye\nDark."),
+        ("<h2>Rye</h2><p>Dark.</p><img src=a.jpg alt=rye-loaf><h2>Spelt</h2><p>Light.", "", ""),
+        ("<section><h2>Our mill</h2><div><img src=a.jpg></div><div><img src=b.jpg></div></section>", "", ""),
+        ("<div><img src=a.jpg><h2>Rye</h2><p>Dark.</p><h2>Spelt</h2><p>Light.</p></div>", "", ""),
+    ] {
+        let photo = images::photos(&[page("/", html)], &[]).remove(0);
+        assert_eq!([photo.alt, photo.context], [alt, context], "{html}");
+        assert!(photo.heading.is_empty() || !context.is_empty());
+    }
 }
 
 #[test]
 fn the_logo_comes_before_icons_and_partners_are_left_out() {
     let html = r#"<link rel="icon" sizes="32x32" href="/32.png"><link rel="apple-touch-icon" href="/180.png">
-        <div class="header-title-logo"><a href="/"><img src="/mark.png"></a></div>
+        <header><img src="/tick.png"></header><div class="header-title-logo"><a href="/"><img src="/mark.png"></a></div>
         <a href="https://guide.example/"><img src="/guide-logo.png"></a>"#;
-    let logos = profile::logos(&page("/", html), &Business::default(), &Manifest::default());
+    let logos = logo::candidates(&page("/", html), &Business::default(), &Manifest::default());
     assert_eq!(logos, ["/mark.png", "/180.png", "/32.png"].map(url));
 }
 
@@ -124,6 +133,15 @@ fn the_name_is_the_part_of_the_title_that_is_no_slogan() {
     assert_eq!(name(&["Fresh flour daily – MILL"]), "MILL");
     assert_eq!(name(&["Welcome to Stone Wheel"]), "Stone Wheel");
     assert_eq!(name(&["Home"]), "mill.example");
+    for clue in [
+        "<header><a href=/><img src=a.png alt='Stone Wheel logo'></a></header>",
+        "<a class=navbar-brand>STONE WHEEL</a>",
+        "<footer>© 2020–2027 Stone Wheel Ltd. All rights reserved.</footer>",
+        "<a href=mailto:hello@stonewheel.example>Write to us</a>",
+    ] {
+        let home = page("/", &format!("<title>Flour in Saltmouth | Stone Wheel</title>{clue}"));
+        assert_eq!(profile::name(&[home], &Business::default()), "Stone Wheel", "{clue}");
+    }
 }
 
 #[test]
@@ -133,17 +151,6 @@ fn topics_are_headings_that_name_something() {
     let html: String = headings.split('|').map(|heading| format!("<h2>{heading}</h2>{text}")).collect();
     let html = format!("{html}<h2>Oats</h2><div class=testimonials><h2>Ada Lovell</h2>{text}</div>");
     assert_eq!(topics::of_pages(&[page("/", &html)], &[], "Stone Wheel"), ["Rye Flour", "Mill tours"]);
-}
-
-#[test]
-fn brand_colours_are_not_greys_or_a_frameworks_defaults() {
-    let brand = |css: &str| colours::brand(&["#ffffff"], [css].into_iter(), None);
-    assert_eq!(
-        brand("p{color:#333}.btn{background:#0d6efd}h1{color:#A33}a{color:#a33 !important}i{color:#a43434}"),
-        ["#aa3333"]
-    );
-    assert_eq!(brand(":root{--color_1:9,9,200;--color_48:40,52,118;--button-fill:rgb(var(--color_48))}"), ["#283476"]);
-    assert_eq!(brand(":root{--accent-hsl:120,100%,25%}p{background:rgba(200,0,0,.1)}"), ["#008000"]);
 }
 
 #[test]

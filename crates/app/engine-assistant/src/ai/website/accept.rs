@@ -172,8 +172,11 @@ async fn download(call: &Call, proposal: &PersonaProposal) -> Result<Files, ApiE
 
 /// `None` if it can't be loaded. Only the disk's failure is an error.
 async fn store(call: &Call, visit: Option<&Visit<'_>>, url: &str) -> Result<Option<Media>, ApiError> {
-    let (Some(visit), Some(url)) = (visit, website::links::resolve(url, None)) else { return Ok(None) };
-    let Ok(file) = visit.get(&url, Wanted::IMAGE).await else { return Ok(None) };
+    let file = match (visit, website::links::resolve(url, None)) {
+        (Some(visit), Some(url)) => visit.get(&url, Wanted::IMAGE).await.ok(),
+        _ => pictures::embedded(url),
+    };
+    let Some(file) = file else { return Ok(None) };
     let Some(taken) = pictures::decode(call, file).await else { return Ok(None) };
     let folder = call.engine.content_folder();
     let media = blocking(move || images::store(&folder, &taken).map(|()| taken.media)).await??;

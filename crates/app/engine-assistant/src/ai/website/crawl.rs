@@ -17,7 +17,9 @@ const PAGES_MAX: usize = 10;
 /// The pages that are left for links which the home page doesn't have.
 const DEEPER_PAGES: usize = 2;
 const PDFS_MAX: usize = 3;
-const STYLE_SHEETS_MAX: usize = 3;
+const STYLE_SHEETS_MAX: usize = 20;
+/// The style sheets that are left for those which others import.
+const IMPORTED_SHEETS: usize = 4;
 
 /// A visit that reports its progress.
 #[derive(Debug)]
@@ -106,7 +108,7 @@ impl<'a> Reader<'a> {
     }
 
     pub async fn site(&self, home: Page) -> Site {
-        let (start, manifest, sheets) = (home.url.clone(), home.manifest.clone(), home.style_sheets.clone());
+        let (start, manifest) = (home.url.clone(), home.manifest.clone());
         let mut site = Site { pages: vec![home], ..Site::default() };
         let (mut tried, mut pages, mut pdfs) = (Vec::new(), 1, 0);
         // the last round is for the files that the second round's pages link to
@@ -133,10 +135,7 @@ impl<'a> Reader<'a> {
                 tried.push(link.url);
             }
         }
-        let reads = sheets.iter().take(STYLE_SHEETS_MAX).map(|url| self.get(url, Wanted::TEXT).boxed()).collect();
-        for file in together(reads).await.into_iter().flatten() {
-            site.style_sheets.push((file.url, String::from_utf8_lossy(&file.body).into_owned()));
-        }
+        site.style_sheets = self.style_sheets(&site.pages).await;
         if let Some(url) = manifest
             && let Ok(file) = self.get(&url, Wanted::TEXT).await
         {
@@ -147,6 +146,19 @@ impl<'a> Reader<'a> {
             site.feed = self.feed(&url).await;
         }
         site
+    }
+
+    /// One that can't be loaded is empty.
+    async fn style_sheets(&self, pages: &[Page]) -> Vec<(Url, String)> {
+        let mut sheets = Vec::new();
+        for most in [STYLE_SHEETS_MAX - IMPORTED_SHEETS, STYLE_SHEETS_MAX] {
+            let mut urls = website::site::style_sheets(pages, &sheets);
+            urls.truncate(most - sheets.len());
+            let files = together(urls.iter().map(|url| self.get(url, Wanted::TEXT).boxed()).collect()).await;
+            let texts = files.into_iter().map(|file| file.map(|file| String::from_utf8_lossy(&file.body).into_owned()));
+            sheets.extend(urls.into_iter().zip(texts.map(Result::unwrap_or_default)));
+        }
+        sheets
     }
 
     /// Where the feed is, if it has articles.

@@ -32,7 +32,7 @@ impl Wanted {
     pub const PAGE: Self = Self("text/html,application/xhtml+xml,*/*;q=0.8", 5 * MEGABYTE);
     pub const PDF: Self = Self("application/pdf,*/*;q=0.8", 20 * MEGABYTE);
     /// Image hosts answer with AVIF if they may.
-    pub const IMAGE: Self = Self("image/jpeg,image/png,image/webp;q=0.8", 10 * MEGABYTE);
+    pub const IMAGE: Self = Self("image/jpeg,image/png,image/webp;q=0.8,image/svg+xml;q=0.5", 10 * MEGABYTE);
     pub const TEXT: Self = Self("*/*", 2 * MEGABYTE);
 }
 

@@ -2,7 +2,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
-use contract::website::{PersonaProposal, ProposedPhoto};
+use contract::website::{PersonaProposal, ProposedPhoto, SkippedPage, WebsiteProblem};
 use domain::document::brand::Brand;
 use engine_core::blocking::blocking;
 use engine_core::dispatch::Call;
@@ -11,6 +11,7 @@ use futures::FutureExt as _;
 use url::Url;
 use website::images::Image;
 use website::picture::Picture;
+use website::svg;
 
 use super::crawl::Reader;
 use super::fetch::{AT_ONCE, File, Wanted, together};
@@ -27,16 +28,33 @@ pub(super) struct Seen {
     fits_brand: bool,
 }
 
-/// Decodes the file as the library would. Nothing is stored.
+/// The file of a logo that is drawn in its page.
+pub(super) fn embedded(url: &str) -> Option<File> {
+    Some(File { body: svg::embedded(url)?, url: Url::parse("file:///logo.svg").ok()?, content_type: String::new() })
+}
+
+/// Decodes the file as the library would, and draws an SVG. Nothing is stored.
 pub(super) async fn decode(call: &Call, file: File) -> Option<Taken> {
     let _place = call.host.image_places().acquire().await.ok()?;
     let now = call.engine.now();
-    blocking(move || images::take(&website::links::file_name(&file.url), &file.body, false, now).ok()).await.ok()?
+    let take = move || {
+        let body = if svg::is_svg(&file.body) { svg::to_png(&file.body)? } else { file.body };
+        images::take(&website::links::file_name(&file.url), &body, false, now).ok()
+    };
+    blocking(take).await.ok()?
 }
 
-async fn look_at(call: &Call, reader: &Reader<'_>, url: &Url) -> Option<Seen> {
-    let taken =
-        decode(call, reader.get(url, Wanted::IMAGE).await.ok()?).await.filter(|taken| taken.media.frames == 1)?;
+/// `None` if it is no image.
+async fn load(call: &Call, reader: &Reader<'_>, url: &Url) -> Result<Option<Seen>, WebsiteProblem> {
+    let file = match embedded(url.as_str()) {
+        Some(file) => file,
+        None => reader.get(url, Wanted::IMAGE).await?,
+    };
+    Ok(look_at(call, file).await)
+}
+
+async fn look_at(call: &Call, file: File) -> Option<Seen> {
+    let taken = decode(call, file).await.filter(|taken| taken.media.frames == 1)?;
     let seen = move || {
         let small = images::thumbnail(&taken.preview, PREVIEW_SIDE).ok()?;
         let kind = if small.starts_with(b"\xff\xd8") { "jpeg" } else { "png" };
@@ -51,7 +69,8 @@ async fn look_at(call: &Call, reader: &Reader<'_>, url: &Url) -> Option<Seen> {
 
 pub(super) async fn logo(call: &Call, reader: &Reader<'_>, candidates: Vec<Url>) -> Option<(Url, Seen)> {
     for url in candidates {
-        if let Some(seen) = look_at(call, reader, &url).await.filter(|seen| seen.fits_brand && seen.picture.is_logo()) {
+        let seen = load(call, reader, &url).await.ok().flatten();
+        if let Some(seen) = seen.filter(|seen| seen.fits_brand && seen.picture.is_logo()) {
             return Some((url, seen));
         }
     }
@@ -59,22 +78,29 @@ pub(super) async fn logo(call: &Call, reader: &Reader<'_>, candidates: Vec<Url>)
 }
 
 /// Of two copies of a photo, it keeps the first one's texts and the larger one's file.
+/// The first photo that `robots.txt` keeps out is added to `skipped`, and so is the first that its server refuses.
 pub(super) async fn photos(
     call: &Call,
     reader: &Reader<'_>,
     mut candidates: Vec<Image>,
     logo: Option<&Picture>,
+    skipped: &mut Vec<SkippedPage>,
 ) -> Vec<(ProposedPhoto, Seen)> {
     candidates.truncate(CANDIDATES_MAX);
     let mut photos: Vec<(ProposedPhoto, Seen)> = Vec::new();
+    let mut untold = vec![WebsiteProblem::Robots, WebsiteProblem::Blocked];
     for batch in candidates.chunks(AT_ONCE) {
         if photos.len() >= PersonaProposal::PHOTOS_MAX {
             break;
         }
-        let looks = batch.iter().map(|image| look_at(call, reader, &image.url).boxed()).collect();
+        let looks = batch.iter().map(|image| load(call, reader, &image.url).boxed()).collect();
         let results = together(looks).await;
         for (image, seen) in batch.iter().zip(results) {
-            let Some(seen) = seen.filter(|seen| seen.picture.is_photo()) else { continue };
+            if let Some(problem) = seen.as_ref().err().copied().filter(|problem| untold.contains(problem)) {
+                untold.retain(|other| *other != problem);
+                skipped.push(SkippedPage { url: image.url.to_string(), problem });
+            }
+            let Some(seen) = seen.ok().flatten().filter(|seen| seen.picture.is_photo()) else { continue };
             match photos.iter_mut().find(|(_, known)| known.picture.is_same(&seen.picture)) {
                 Some((photo, known)) if known.picture.pixels() < seen.picture.pixels() => {
                     (photo.url, *known) = (image.url.to_string(), seen);

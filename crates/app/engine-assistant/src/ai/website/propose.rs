@@ -21,7 +21,7 @@ use jiff::civil::{Date, Time, time};
 use jiff::tz::TimeZone;
 use url::Url;
 use website::structured::{Business, Labels};
-use website::{Page, colours, links, profile, topics};
+use website::{Page, colours, links, logo, profile, topics};
 
 use super::crawl::{self, Reader, Site};
 use super::{audience_id, free_accounts, personas, pictures};
@@ -72,16 +72,20 @@ async fn from_site<'a>(call: &'a Call, job: &'a Job<'a>, url: &Url) -> Result<Pe
     let engine = &*call.engine;
     job.report(|progress| progress.total = (crawl::STEPS + pictures::CANDIDATES_MAX) as u64);
     let (reader, home) = Reader::open(engine, job, url).await?;
-    let site = reader.site(home).await;
+    let mut site = reader.site(home).await;
     let today = engine.now().to_zoned(TimeZone::get(&engine.zone()).unwrap_or(TimeZone::UTC)).date();
-    let described = blocking(move || describe(&site, today).map(|(proposed, logos)| (site, proposed, logos)));
+    let described = blocking(move || {
+        let detect = |text: &str| networks::language::detect(text).map(|language| language.to_string());
+        website::site::refine(&mut site.pages, &std::mem::take(&mut site.style_sheets), &detect);
+        describe(&site, today).map(|(proposed, logos)| (site, proposed, logos))
+    });
     let (site, mut proposed, logos) = described.await??;
-    let candidates = website::images::photos(&site.pages, &site.style_sheets);
+    let candidates = website::images::photos(&site.pages, &[]);
     job.report(|progress| progress.total = progress.done + 1 + candidates.len().min(pictures::CANDIDATES_MAX) as u64);
     let logo = pictures::logo(call, &reader, logos).await;
     let picture = logo.as_ref().map(|(_, seen)| &seen.picture);
-    let logo_colour = picture.and_then(website::picture::Picture::main_colour);
-    for (photo, seen) in pictures::photos(call, &reader, candidates, picture).await {
+    proposed.proposal.colours = colours::of_site(&site.pages, &site.manifest, picture);
+    for (photo, seen) in pictures::photos(call, &reader, candidates, picture, &mut proposed.skipped).await {
         proposed.previews.insert(photo.url.clone(), seen.preview);
         proposed.proposal.photos.push(photo);
     }
@@ -89,12 +93,6 @@ async fn from_site<'a>(call: &'a Call, job: &'a Job<'a>, url: &Url) -> Result<Pe
         proposed.previews.insert(url.to_string(), seen.preview);
         proposed.proposal.logo = Some(url.into());
     }
-    let brand = move || {
-        let (theme, css) = site.pages.first().map_or(("", ""), |home| (home.theme_colour.as_str(), home.css.as_str()));
-        let sheets = site.style_sheets.iter().map(|(_, css)| css.as_str()).chain([css]);
-        colours::brand(&[theme, &site.manifest.theme_colour], sheets, logo_colour)
-    };
-    proposed.proposal.colours = blocking(brand).await?;
     Ok(proposed)
 }
 
@@ -107,7 +105,7 @@ fn describe(site: &Site, today: Date) -> Result<(PersonaProposed, Vec<Url>), Web
     let lacking = |page: &Page| if page.has_scripts { WebsiteProblem::NeedsJavascript } else { WebsiteProblem::Empty };
     let (mut found, mut skipped) = (Vec::new(), site.skipped.clone());
     for page in &site.pages {
-        let (text, url) = (profile::own_text(page, home), page.url.to_string());
+        let (text, url) = (page.text.clone(), page.url.to_string());
         if page.has_text() && text.lines().any(|line| !line.starts_with('#')) {
             found.push(ProposedFact { title: profile::title(page, home, &name), text, url });
         } else if page.url != home.url && page.is_offer() {
@@ -119,7 +117,7 @@ fn describe(site: &Site, today: Date) -> Result<(PersonaProposed, Vec<Url>), Web
         return Err(lacking(home));
     }
     let shown = found.iter().map(|fact| fact.text.as_str()).collect::<Vec<_>>().join("\n");
-    let description = profile::description(home, &business);
+    let description = profile::description_of_site(&site.pages, &business);
     let language = language(&home.language, &shown);
     found.extend(details(&business, &shown, &language, today, &home.url));
     let proposal = PersonaProposal {
@@ -138,7 +136,7 @@ fn describe(site: &Site, today: Date) -> Result<(PersonaProposed, Vec<Url>), Web
         language,
         ..PersonaProposal::default()
     };
-    let logos = profile::logos(home, &business, &site.manifest);
+    let logos = logo::candidates(home, &business, &site.manifest);
     Ok((PersonaProposed { proposal, previews: BTreeMap::new(), skipped }, logos))
 }
 

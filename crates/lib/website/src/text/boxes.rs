@@ -1,0 +1,173 @@
+//! Makes each box read on its own: its heading first, and a label on one line with its value.
+
+use std::collections::HashMap;
+
+use super::sections::scopes;
+use super::{Kind, Line, UNMARKED, boxes, live, within};
+use crate::dom::{BODY, Dom};
+
+/// The most lines above a box's heading.
+const ABOVE_MAX: usize = 3;
+/// In characters. A longer heading is a paragraph in large letters.
+const HEADING_MAX: usize = 120;
+
+/// Goes by the looks: many titles aren't marked up as headings, and many headings are prices or paragraphs.
+pub(super) fn find_headings(dom: &Dom, lines: &mut [Line]) {
+    for line in lines.iter_mut().filter(|line| line.is_heading()) {
+        let is_sentence = !line.is_short() && line.text.ends_with('.');
+        let is_value = line.is_value() && !line.text.starts_with(char::is_alphabetic);
+        if is_value || is_sentence || line.text.chars().count() > HEADING_MAX {
+            (line.kind, line.stands_out) = (Kind::Text, false);
+        }
+    }
+    for (at, range) in boxes(dom, lines) {
+        if let [label, value] = live(lines, range).as_mut_slice()
+            && at > BODY
+        {
+            join(dom, label, value);
+        }
+    }
+    let mut counts: HashMap<&str, usize> = HashMap::new();
+    lines.iter().for_each(|line| *counts.entry(&line.text).or_default() += 1);
+    // what many boxes start with is a badge, such as "New"
+    let kind = |line: &Line, next: &Line| match counts.get(line.text.as_str()) {
+        Some(3..) if next.kind == Kind::Row || next.is_label() => Kind::Gone,
+        Some(3..) => Kind::Text,
+        _ => Kind::Heading(UNMARKED),
+    };
+    let found = (0..lines.len()).filter(|place| is_unmarked_heading(dom, lines, *place));
+    let found: Vec<(usize, Kind)> =
+        found.filter_map(|place| Some((place, kind(lines.get(place)?, lines.get(place + 1)?)))).collect();
+    for (place, kind) in found {
+        lines.get_mut(place).into_iter().for_each(|line| line.kind = kind);
+    }
+}
+
+/// A heading's only subheading, right below it and in the same box, is a subtitle: a role, a date or a slogan.
+pub(super) fn find_subtitles(dom: &Dom, lines: &mut [Line]) {
+    let scopes = scopes(dom, lines);
+    for (index, pair) in scopes.windows(2).enumerate() {
+        let [(place, end), (second, second_end)] = *pair else { continue };
+        let is_only =
+            second == place + 1 && second < end && scopes.get(index + 2).is_none_or(|(third, _)| *third >= end);
+        let (Some(title), Some(subtitle)) = (lines.get(place), lines.get(second)) else { continue };
+        let below = lines.get(second + 1).filter(|_| second_end > second + 1);
+        let shares_box = below.is_none_or(|below| {
+            let around = dom.ancestors(subtitle.at).find(|(_, node)| node.end > below.at);
+            around.is_some_and(|(at, _)| at > BODY && at < title.at) && title.kind != Kind::Heading(1)
+        });
+        if is_only && shares_box {
+            lines.get_mut(second).into_iter().for_each(|line| line.kind = Kind::Text);
+        }
+    }
+}
+
+/// The two lines of a box, if they are a label and its value.
+fn join(dom: &Dom, first: &mut Line, second: &mut Line) {
+    let block = |line: &Line| dom.ancestors(line.at).find(|(_, node)| !node.is_inline());
+    let is_one_paragraph =
+        block(first).zip(block(second)).is_some_and(|(one, other)| one.0 == other.0 && one.1.name == "p");
+    if first.kind != Kind::Text || second.kind != Kind::Text || is_one_paragraph {
+        return;
+    }
+    let is_currency = |line: &Line| ["€", "$", "£", "R$"].contains(&line.text.as_str());
+    let (text, kind) = match (first.is_value(), second.is_value()) {
+        (false, true) if is_currency(first) => (format!("{}{}", first.text, second.text), Kind::Text),
+        (true, false) if is_currency(second) => (format!("{} {}", first.text, second.text), Kind::Text),
+        (false, true) if first.is_label() && !is_ornament(second) => {
+            (format!("{} | {}", first.text.trim_end_matches(':'), second.text), Kind::Row)
+        }
+        // a script counts up from zero
+        (true, false) if second.is_label() && !first.text.contains(|c: char| c.is_numeric() && c != '0') => {
+            (String::new(), Kind::Gone)
+        }
+        (true, false)
+            if !second.ends_sentence() && !(is_ornament(first) && (second.stands_out || first.text.len() > 1)) =>
+        {
+            (format!("{} {}", first.text, second.text), Kind::Text)
+        }
+        _ => return,
+    };
+    (first.text, first.kind, first.stands_out, second.kind) = (text, kind, false, Kind::Gone);
+}
+
+/// A step's number, such as `02`.
+pub(super) fn is_ornament(line: &Line) -> bool {
+    let digits = line.text.trim_matches(|c: char| !c.is_alphanumeric() && !"€$£₹%+".contains(c));
+    digits.bytes().all(|byte| byte.is_ascii_digit())
+        && (digits.len() == 1 || (digits.len() == 2 && digits.starts_with('0')))
+}
+
+fn is_unmarked_heading(dom: &Dom, lines: &[Line], place: usize) -> bool {
+    let Some((line, after)) = lines.get(place..).and_then(<[Line]>::split_first) else { return false };
+    let is_question = line.stands_out && line.text.ends_with('?') && line.text.chars().count() <= HEADING_MAX;
+    if line.kind != Kind::Text || line.is_value() || !(line.is_label() || is_question) {
+        return false;
+    }
+    let Some(next) = after.iter().take(4).find(|next| next.kind != Kind::Gone) else { return false };
+    let Some((at, _)) = dom.ancestors(line.at).find(|(_, node)| node.end > next.at) else { return false };
+    let own = within(lines, dom.span(at));
+    let above = lines.get(own.start..place).unwrap_or_default();
+    let is_first = above.len() <= ABOVE_MAX && above.iter().all(|line| line.kind == Kind::Gone || line.is_value());
+    let is_card = is_first && at > BODY && own.len() <= 8;
+    let has_heading = is_card && lines.get(own).unwrap_or_default().iter().any(Line::is_heading);
+    let follows_heading = place.checked_sub(1).and_then(|place| lines.get(place)).is_some_and(Line::is_heading);
+    let is_prose = !next.is_short() || next.ends_sentence();
+    match () {
+        () if next.is_heading() || has_heading => false,
+        () if is_card && has_twin(dom, at) => {
+            (line.stands_out || line.is_link) && (is_prose || next.is_value() || !next.stands_out)
+        }
+        () => {
+            line.stands_out
+                && !line.is_link
+                && !next.stands_out
+                && (is_prose || next.kind == Kind::Row)
+                && !follows_heading
+        }
+    }
+}
+
+/// Whether a box, or a wrapper that holds nothing else, has a neighbour of its kind.
+fn has_twin(dom: &Dom, at: usize) -> bool {
+    let letters = dom.node(at).letters;
+    dom.upwards(at).take_while(|(_, node)| node.letters == letters).any(|(_, node)| {
+        let next =
+            dom.within(node.end..node.end + 3).find(|(_, next)| !next.name.is_empty() && next.parent == node.parent);
+        let mut neighbours = node.previous.into_iter().chain(next.map(|(at, _)| at)).map(|at| dom.node(at));
+        neighbours.any(|other| {
+            other.letters > 0 && other.name == node.name && other.classes().next() == node.classes().next()
+        })
+    })
+}
+
+/// What a box shows above its heading would seem to belong to the box before. An ornament goes, and the rest moves down.
+pub(super) fn arrange(dom: &Dom, lines: &mut [Line]) {
+    for (at, range) in boxes(dom, lines) {
+        let first = lines.get_mut(range).unwrap_or_default().iter_mut().take(4 * ABOVE_MAX);
+        let mut first: Vec<&mut Line> = first.filter(|line| line.kind != Kind::Gone).take(ABOVE_MAX + 1).collect();
+        let Some(place) = first.iter().position(|line| line.is_heading()).filter(|place| *place > 0) else { continue };
+        first.truncate(place + 1);
+        let Some((heading, above)) = first.split_last_mut() else { continue };
+        // the lines above must not be a box of their own, such as the page's header
+        let is_apart = |line: &&mut Line| {
+            dom.ancestors(line.at)
+                .take_while(|(_, node)| node.end <= heading.at)
+                .any(|(_, node)| node.is(&["header", "section"]))
+        };
+        if at <= BODY || !above.iter().all(|line| line.is_short()) || above.iter().any(is_apart) {
+            continue;
+        }
+        let is_section = matches!(heading.kind, Kind::Heading(1 | 2));
+        for line in above.iter_mut() {
+            let is_kicker = is_section && line.text.split(' ').count() <= 4 && !line.text.contains(char::is_numeric);
+            if is_kicker || is_ornament(line) || line.text.chars().count() == 1 {
+                line.kind = Kind::Gone;
+            }
+        }
+        for line in above {
+            std::mem::swap(*line, *heading);
+            std::mem::swap(&mut line.at, &mut heading.at);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+//! A site's colours and its SVG logo.
+
+use website::picture::Picture;
+use website::structured::Business;
+use website::{Manifest, colours, logo, svg};
+
+use crate::page;
+
+const BODY: &str = "<h1>The Mill</h1><p>We mill <a href=/rye>rye</a>.</p><a class=btn href=/order>Order</a>";
+
+fn drawn(file: &[u8]) -> Option<Picture> {
+    Picture::new(&svg::to_png(file)?, 600, 600)
+}
+
+fn square(content: &str) -> Vec<u8> {
+    format!("<?xml version='1.0'?><svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 10 10'>{content}</svg>").into()
+}
+
+#[test]
+fn the_main_colour_is_one_that_the_page_shows() {
+    for (css, main) in [
+        ("p{color:#333} .btn{background:#0d6efd} h1{color:#A33}", "#aa3333"),
+        ("body{--preset:#020381} .has-preset{background:var(--preset)!important} h1{color:#a33}", "#aa3333"),
+        (".btn{background:#a33} ::selection, mark, a:hover{background:#ff0}", "#aa3333"),
+        (".btn{background:#33a} a.btn{background:#a33}", "#aa3333"),
+        (".btn{background:#a33} @media (prefers-color-scheme: dark){.btn{background:#33a}}", "#aa3333"),
+        (":root{--a:40,52,118;--fill:rgb(var(--a))} .btn{background:var(--none, var(--fill))}", "#283476"),
+        (".btn{background:linear-gradient(90deg, hsl(120 100% 25%), white)} p{background:rgba(200,0,0,.1)}", "#008000"),
+        ("@layer theme{:root{--p:oklch(51.975% 0.17686 142.495)}} h1{color:var(--p)}", "#008000"),
+        ("h1{color:teal}", "#008080"),
+    ] {
+        let pages = [page("/", &format!("<style>{css}</style>{BODY}"))];
+        assert_eq!(colours::of_site(&pages, &Manifest::default(), None), [main], "{css}");
+    }
+}
+
+#[test]
+fn the_logos_colour_decides_between_two() {
+    let pages = [page("/", &format!("<style>.btn{{background:#33a}} h1{{color:#a33}}</style>{BODY}"))];
+    let logo = drawn(&square("<circle cx='5' cy='5' r='4' fill='#b43030'/>"));
+    assert_eq!(colours::of_site(&pages, &Manifest::default(), None), ["#3333aa", "#aa3333"]);
+    assert_eq!(colours::of_site(&pages, &Manifest::default(), logo.as_ref()), ["#aa3333", "#3333aa"]);
+}
+
+#[test]
+#[expect(deprecated, reason = "it was released")]
+fn colours_are_still_found_in_style_sheets_alone() {
+    let brand = |css: &str| colours::brand(&["#ffffff"], [css].into_iter(), None);
+    assert_eq!(brand("p{color:#333}.btn{background:#0d6efd}h1{color:#A33}a{color:#a33}i{color:#a43434}"), ["#aa3333"]);
+    assert_eq!(brand(":root{--color_1:9,9,200;--color_48:40,52,118;--button-fill:rgb(var(--color_48))}"), ["#283476"]);
+    assert_eq!(brand(":root{--accent-hsl:120,100%,25%}p{background:rgba(200,0,0,.1)}"), ["#008000"]);
+}
+
+#[test]
+fn an_svg_is_drawn_with_its_styles_gradients_and_symbols() {
+    for content in [
+        "<style><![CDATA[ .a { fill: #a33 } ]]></style><rect class='a' width='9' height='9'/>",
+        "<linearGradient id='g'><stop stop-color='#a33'/></linearGradient><path d='M0 0h9v9z' style='fill:url(#g)'/>",
+        "<symbol id='s' viewBox='0 0 1 1'><rect width='1' height='1'/></symbol><use xlink:href='#s' fill='#a33'/>",
+        "<clipPath id='c'><rect width='3' height='9'/></clipPath><rect width='9' height='9' fill='#a33'/>\
+         <rect width='9' height='9' fill='#33a' clip-path='url(#c)'/>",
+    ] {
+        assert!(svg::is_svg(&square(content)));
+        assert_eq!(drawn(&square(content)).unwrap().main_colour(), Some([0xaa, 0x33, 0x33]), "{content}");
+    }
+}
+
+#[test]
+fn an_svg_that_needs_other_files_or_multiplies_itself_is_not_drawn() {
+    let doubled: String =
+        (0..30).map(|n| format!("<g id='{n}'><use href='#{0}'/><use href='#{0}'/></g>", n + 1)).collect();
+    for content in ["<image href='photo.png'/>", "<text>Mill</text>", "<g id='a'><use href='#a'/></g>", &doubled] {
+        assert_eq!(svg::to_png(&square(&format!("<rect width='9' height='9'/>{content}"))), None, "{content}");
+    }
+}
+
+#[test]
+fn a_logo_that_is_drawn_in_the_page_has_the_pages_colour() {
+    let html = "<style>header { color: #a33 }</style><header>\
+        <button><svg viewBox='0 0 9 9'><path d='M0 0h9v1z'/></svg></button>\
+        <a href=/><svg viewBox='0 0 9 9' fill=currentColor><path d='M0 0h9v9z'/></svg></a></header>";
+    let logos = logo::candidates(&page("/", html), &Business::default(), &Manifest::default());
+    assert_eq!(logos.len(), 1);
+    let file = svg::embedded(logos.first().unwrap().as_str()).unwrap();
+    assert_eq!(drawn(&file).unwrap().main_colour(), Some([0xaa, 0x33, 0x33]));
+}

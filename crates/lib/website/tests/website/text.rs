@@ -1,0 +1,135 @@
+//! A page's text is what a visitor sees as content, box by box.
+
+use website::structured::Business;
+use website::{Page, links, profile, site};
+
+use crate::{page, url};
+
+const RYE: &str = "<h2>Rye</h2><p>We mill it between two stones.</p>";
+const RYE_TEXT: &str = "# Rye\nWe mill it between two stones.";
+
+fn text(html: &str) -> String {
+    page("/", html).text
+}
+
+#[test]
+fn what_is_hidden_or_is_furniture_is_left_out() {
+    for html in [
+        "<div style='display: none'><h2>Moving sale</h2><p>Everything is half price.</p></div>",
+        "<style>@media (min-width: 700px) { main > .old:not(.on) { display: none } }</style><main><p class=old>Closed today.</main>",
+        "<style>.sr { position: absolute; left: -9999px }</style><p class=sr>Opens a new window.</p>",
+        "<p hidden>Added to your bag.</p><p class=d-none>Sold out.</p>",
+        "<dialog open><p>Join our list.</p></dialog><div role=dialog><p>Are you over 18?</p></div>",
+        "<section><h2>Ask us</h2><p>Use the form below.</p><form><input type=email></form><div class=w-form-fail>Oops!</div></section>",
+        "<section><h2>Tags</h2><p><span>Rye flour</span> <span>Oats</span> <span>Spelt</span> <span>Bran</span></section>",
+        "<section><h2>Notes</h2><p>After a wet summer you will find that… <a href=/wet>Read on »</a></section>",
+        "<section><h2>Pages</h2><p><a href=/tours>Mill tours</a></p></section>",
+        "<footer><p>Theme by Acorn Studio</p><p>Fine flour for all</p><p>© 2027 The Mill</p></footer>",
+        "<div><span>0</span><p>Sacks sold</p></div>",
+    ] {
+        assert_eq!(text(&format!("<section>{RYE}</section>{html}")), RYE_TEXT, "{html}");
+    }
+}
+
+#[test]
+fn what_a_click_or_scrolling_shows_is_kept() {
+    for html in [
+        "<div role=tabpanel hidden>{}</div>",
+        "<style>.tab-pane { display: none }</style><div class=tab-pane>{}</div>",
+        "<style>.view { display: none } .view.active { display: block }</style><div class='view active'></div><div class=view>{}</div>",
+        "<div class='wow fadeIn' style='visibility: hidden; opacity: 0'>{}</div>",
+        "<style>@media (max-width: 600px) { div { display: none } } @media print { div { display: none } }</style><div>{}</div>",
+        "<style>.hidden { display: none } @media (min-width: 48rem) { .md\\:flex { display: flex } }</style><div class='hidden md:flex'>{}</div>",
+        "<body style='display: none'>{}",
+    ] {
+        assert_eq!(text(&html.replace("{}", RYE)), RYE_TEXT, "{html}");
+    }
+    let accordion =
+        "<button aria-expanded=false>Do you deliver?</button><div style='display: none'>Yes, on Fridays.</div>";
+    assert_eq!(text(accordion), "# Do you deliver?\nYes, on Fridays.");
+}
+
+#[test]
+fn a_line_reads_as_it_is_shown() {
+    for (html, shown) in [
+        ("<style>.was { text-decoration: line-through }</style><p><span class=was>£9</span> <s>£8</s> £7", "£7"),
+        ("<p>The wheel in winter (click to enlarge).", "The wheel in winter."),
+        ("<p><span>Wel</span><span>come</span> in.", "Welcome in."),
+        ("<p><span>Mondays</span><span>9–17</span>", "Mondays 9–17"),
+        ("<p>Rye 4<sup>50</sup>", "Rye 4.50"),
+        ("<p>Write to <a data-cfemail=107150723e73>[email&#160;protected]</a>.", "Write to a@b.c."),
+        ("<p>We deliver. Write to <a data-cfemail=00>[email&#160;protected]</a> today.", "We deliver."),
+        ("<div><div>Rye flour</div><div>£4</div></div>", "Rye flour | £4"),
+        ("<table><tr><td>Rye<td><del>£5</del> £4</table>", "Rye | £4"),
+    ] {
+        assert_eq!(text(html), shown, "{html}");
+    }
+}
+
+#[test]
+fn a_box_keeps_its_heading_text_and_price_and_then_ends() {
+    let step = |number: u8, name: &str| format!("<div><div>0{number}</div><h3>{name}</h3><p>It takes a day.</p></div>");
+    assert_eq!(
+        text(&format!("<div>{}{}</div><p>Ask for a tour.</p>", step(1, "Drying"), step(2, "Milling"))),
+        "# Drying\nIt takes a day.\n# Milling\nIt takes a day.\n---\nAsk for a tour."
+    );
+    let card = |price: u8, name: &str| {
+        format!("<div class=card><b>£{price}</b><div class=card-title>{name}</div><p>A sack of it.</p></div>")
+    };
+    assert_eq!(text(&(card(40, "Rye") + &card(50, "Oats"))), "# Rye\n£40\nA sack of it.\n# Oats\n£50\nA sack of it.");
+    let nested = "<div><div><h3>Rye</h3><span>£4</span></div><p>Dark.</p></div><div><h3>Oats</h3><p>Mild.</p></div>";
+    assert_eq!(text(nested), "# Rye\n£4\nDark.\n# Oats\nMild.");
+}
+
+#[test]
+fn somebody_elses_words_are_one_line_and_never_the_description() {
+    let words = "The best flour that I have ever baked with, and it came the very next morning.";
+    for (html, author) in [
+        ("<div class=testimonial><p>{}</p><span>Joan</span></div>", " — Joan"),
+        ("<div class=reviewCard><h4>Joan</h4><div>★★★★★</div><p>{}</p></div>", " — Joan"),
+        ("<figure><blockquote>{}</blockquote><figcaption>– Joan, baker</figcaption></figure>", " — Joan, baker"),
+        ("<div><p>\"{}\"</p><div><b>Joan</b><p>Baker</p></div></div>", " — Joan, Baker"),
+        ("<p>“{}” - Joan</p>", " — Joan"),
+        ("<blockquote><p>{}</p></blockquote>", ""),
+    ] {
+        let home = page("/", &html.replace("{}", words));
+        assert_eq!(home.text, format!("“{words}”{author}"), "{html}");
+        assert_eq!(profile::description(&home, &Business::default()), "");
+    }
+    let flat =
+        format!("<h2>What our customers say</h2><p>{words}<p>Joan<p>I will gladly order from you again.<p>Tom{RYE}");
+    assert_eq!(
+        text(&flat),
+        format!("# What our customers say\n“{words}” — Joan\n“I will gladly order from you again.” — Tom\n{RYE_TEXT}")
+    );
+}
+
+#[test]
+fn a_sites_style_sheets_count_and_what_its_pages_repeat_is_kept_once_or_not_at_all() {
+    let html = |own: &str| {
+        format!(
+            "<link rel=stylesheet href=/site.css><section><h2>{own}</h2><p>We mill it.</p><p class=old>Half price.</p></section>\
+             <section><h2>Hungry?</h2><p>Come and see us.</p></section><footer><h2>Hours</h2><p>Monday 9–17</p></footer>"
+        )
+    };
+    let mut pages = vec![page("/", &html("Rye")), page("/oats", &html("Oats")), page("/bran", &html("Bran"))];
+    let mut sheets = vec![(url("/site.css"), "@import 'parts/sale.css';".to_owned())];
+    assert_eq!(site::style_sheets(&pages, &[]), [url("/site.css")]);
+    assert_eq!(site::style_sheets(&pages, &sheets), [url("/parts/sale.css")]);
+    sheets.push((url("/parts/sale.css"), "section .old { display: none }".to_owned()));
+    site::refine(&mut pages, &sheets, &|_| None);
+    let texts: Vec<&str> = pages.iter().map(|page| page.text.as_str()).collect();
+    assert_eq!(texts, ["# Rye\nWe mill it.\n# Hours\nMonday 9–17", "# Oats\nWe mill it.", "# Bran\nWe mill it."]);
+}
+
+#[test]
+fn translated_pages_are_skipped() {
+    let html = "<html lang=en><a href=/mlyn hreflang=pl>Polski</a><a href=/sv/>x</a><a href=/menu-fr.html>x</a>\
+        <a href=/?lang=es>x</a><a href=/en/tours>x</a>";
+    let chosen = links::worth_reading(&[page("/", html)], &[]);
+    assert_eq!(chosen.into_iter().map(|link| link.url).collect::<Vec<_>>(), [url("/en/tours")]);
+
+    let mut pages: Vec<Page> = ["en", "de", "en-GB"].map(|tag| page("/", &format!("<html lang={tag}>"))).into();
+    site::refine(&mut pages, &[], &|_| None);
+    assert_eq!(pages.iter().map(|page| &page.language).collect::<Vec<_>>(), ["en", "en-GB"]);
+}
