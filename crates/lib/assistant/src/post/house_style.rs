@@ -18,7 +18,8 @@ const LENGTH_MAX: usize = 600;
 pub struct HouseStyle {
     /// In characters.
     pub(super) length: usize,
-    pub(super) emoji: bool,
+    /// `None` leaves it to the writer.
+    pub(super) emoji: Option<bool>,
     /// `None` leaves it to each network's custom.
     pub(super) hashtags: Option<bool>,
     pub(super) avoid: Vec<String>,
@@ -44,15 +45,15 @@ impl HouseStyle {
         let with_hashtags = posts.iter().filter(|post| hashtags_of(post).next().is_some()).count();
         Self {
             length: preferences.characters.map_or(learned, |characters| characters as usize),
-            emoji: preferences.emoji.unwrap_or_else(|| is_usual(with_emoji)),
+            emoji: preferences.emoji.or_else(|| is_usual(with_emoji).then_some(true)),
             hashtags: preferences.hashtags.or_else(|| is_usual(with_hashtags).then_some(true)),
             avoid: preferences.avoid,
             used: used.into_iter().map(|(tag, count)| (tag.to_owned(), is_usual(count))).collect(),
         }
     }
 
-    /// The persona's own hashtags that suit the post, or else those that `names` make.
-    pub(super) fn hashtags_for(&self, post: &str, names: [&str; 2]) -> Vec<String> {
+    /// The persona's own hashtags that suit the post, or else the one that its name makes.
+    pub(super) fn hashtags_for(&self, post: &str, name: &str) -> Vec<String> {
         let words = words(post);
         let is_named = |tag: &str| {
             let tag = tag.trim_start_matches('#').to_lowercase();
@@ -61,8 +62,7 @@ impl HouseStyle {
         let own = self.used.iter().filter(|(tag, is_usual)| *is_usual || is_named(tag));
         let mut tags: Vec<String> = own.map(|(tag, _)| tag.clone()).collect();
         if tags.is_empty() {
-            tags.extend(names.into_iter().filter_map(as_hashtag));
-            tags.dedup();
+            tags.extend(as_hashtag(name));
         }
         tags
     }
@@ -72,7 +72,7 @@ fn hashtags_of(post: &str) -> impl Iterator<Item = &str> {
     post.split_whitespace().map(|token| token.trim_end_matches(['.', ',', '!', '?'])).filter(|token| is_hashtag(token))
 }
 
-/// "Cardamom bun" becomes `#CardamomBun`. A phrase, such as "About us", is no hashtag.
+/// "Quay bakery" becomes `#QuayBakery`. A longer phrase is no hashtag.
 fn as_hashtag(name: &str) -> Option<String> {
     let parts: Vec<&str> = name.split_whitespace().collect();
     let is_name = (1..=3).contains(&parts.len()) && meaning::keywords(name, None).len() == parts.len();

@@ -6,7 +6,7 @@
 mod house_style;
 pub(crate) mod prompt;
 mod review;
-mod sentences;
+pub(crate) mod sentences;
 pub(crate) mod versions;
 
 use domain::assist::Source;
@@ -16,10 +16,12 @@ use domain::text::{NetworkRules, Rule};
 pub use house_style::HouseStyle;
 
 use crate::links::{References, split_tail};
-use crate::words::{cut, visible};
+use crate::week_plan::is_generic;
+use crate::words::visible;
 use crate::{Brief, Message, Target};
 
-const HEADLINE_MAX: usize = 70;
+/// In characters, as on a statement card.
+const HEADLINE_MAX: usize = 120;
 /// Characters that a link and its line breaks take on the networks with short posts.
 const LINK_LENGTH: usize = 30;
 /// A line with one of these speaks to a model, not to customers. The checks don't rely on this list.
@@ -52,7 +54,7 @@ impl<'a> Assignment<'a> {
         // an item of a price list begins with its name
         let text = text.strip_prefix(&format!("{title} | ")).unwrap_or(text);
         // "About us" says nothing in a post, and a paragraph's title is only its beginning
-        let adds_nothing = meaning::keywords(title, None).is_empty() || text.starts_with(title.trim_end_matches('…'));
+        let adds_nothing = is_generic(title) || text.starts_with(title.trim_end_matches('…'));
         let title = if adds_nothing && !text.is_empty() { "" } else { title.as_str() };
         brief.source = Source { title: cleaned(title), text: cleaned(text), link: String::new() };
         brief.language = brief.language.or_else(|| (brief.detect_language)(&brief.source.text));
@@ -79,7 +81,7 @@ impl<'a> Assignment<'a> {
             _ if self.is_old_post() => Some("It is an old post of ours, so use new words."),
             _ => None,
         };
-        let emoji = self.style.emoji.then_some("Use one emoji.");
+        let emoji = (self.style.emoji == Some(true)).then_some("Use one emoji.");
         let again = is_retry.then_some("Keep every detail of the material, and add none.");
         let wishes: Vec<&str> = [about, emoji, again].into_iter().flatten().collect();
         prompt::messages(&self.brief, self.aim(), turn + usize::from(is_retry), &wishes)
@@ -92,6 +94,8 @@ impl<'a> Assignment<'a> {
     }
 
     /// The source as a post. `None` if its words can't be published as they are.
+    ///
+    /// A text that is too long ends after an earlier sentence, but only an article's may lose a price or a date that way.
     pub fn own_words(&self) -> Option<String> {
         let Source { title, text, .. } = &self.brief.source;
         let is_fit = |sentence: &str| {
@@ -101,25 +105,35 @@ impl<'a> Assignment<'a> {
                 && !self.brief.banned().any(|phrase| words.contains(phrase))
                 && self.outdated(sentence).is_none()
         };
-        let text = sentences::keeping(text, is_fit);
-        let opening = sentences::split(&text).first().map(|first| first.to_lowercase()).unwrap_or_default();
-        let is_named = opening.contains(title.to_lowercase().trim_end_matches('…'));
-        let post = if is_named || !is_fit(title) { text } else { format!("{title}\n\n{text}").trim().to_owned() };
-        let has_substance = post != *title || !self.topic.source.link.is_empty();
-        (!self.topic.needs_writing && !post.is_empty() && has_substance)
-            .then(|| sentences::fitted(&post, |post| self.is_short_enough(post)))
+        let (sentences, is_article) = (sentences::split(text), self.topic.kind == TopicKind::Article);
+        let is_named = sentences.first().is_some_and(|first| first.to_lowercase().starts_with(&title.to_lowercase()));
+        let title = if is_named || !is_fit(title) { "" } else { title.as_str() };
+        let has_value = |sentence: &&str| !meaning::values(sentence, None).is_empty();
+        let fewest = match sentences.iter().rposition(has_value) {
+            _ if is_article => 0,
+            _ if text.starts_with('“') => sentences.len(),
+            last => last.unwrap_or(0) + 1,
+        };
+        let most = sentences.iter().take_while(|sentence| is_fit(sentence.trim())).count();
+        let post = |count| Some(format!("{title}\n\n{}", sentences.get(..count)?.concat()).trim().to_owned());
+        let posts = (fewest..=most).filter_map(post).filter(|post| !post.is_empty() && !self.topic.needs_writing);
+        let mut posts = posts.take_while(|post| self.over_limits(post).is_empty());
+        // an article's post is there for its link
+        let length = if is_article { self.aim() } else { self.style.length * 3 / 2 };
+        let shortest = posts.next()?;
+        Some(posts.take_while(|post| post.chars().count() <= length).last().unwrap_or(shortest))
     }
 
-    /// For a card, or for a network that needs a title.
+    /// For a card, or for a network that needs a title. It is a whole phrase: the title, the first sentence or the persona's name.
     pub fn headline(&self) -> String {
         let (title, text) = (cleaned(&self.topic.source.title), &self.brief.source.text);
-        let line = if title.is_empty() { sentences::split(text).first().copied().unwrap_or_default() } else { &title };
-        let line = line.lines().next().unwrap_or_default().trim().trim_end_matches(['.', ':']);
-        if line.chars().count() <= HEADLINE_MAX {
-            return line.to_owned();
-        }
-        let short = cut(line, HEADLINE_MAX - 1);
-        short.rsplit_once(' ').map_or_else(|| short.clone(), |(words, _)| format!("{}…", words.trim_end_matches(',')))
+        let opening = sentences::split(text).first().copied().unwrap_or_default();
+        // a title that was made from the text may stop in the middle of a sentence
+        let is_cut = title.ends_with('…');
+        let titles = if is_generic(&title) { [opening, &title] } else { [if is_cut { "" } else { &title }, opening] };
+        let lines = titles.into_iter().chain([self.brief.style.name.as_str()]);
+        let mut lines = lines.filter_map(|text| Some(text.lines().next()?.trim().trim_end_matches(['.', ':'])));
+        lines.find(|line| (1..=HEADLINE_MAX).contains(&line.chars().count())).unwrap_or_default().to_owned()
     }
 
     /// A top post's topic may also be the fact that it was about.
@@ -136,10 +150,6 @@ impl<'a> Assignment<'a> {
         let link = if self.topic.source.link.is_empty() { 0 } else { LINK_LENGTH };
         let rooms = self.rules.iter().map(|rules| (rules.limit(Rule::TextLength) as usize).saturating_sub(link));
         rooms.fold(self.style.length, usize::min).max(40)
-    }
-
-    fn is_short_enough(&self, text: &str) -> bool {
-        2 * text.chars().count() <= 3 * self.style.length
     }
 }
 

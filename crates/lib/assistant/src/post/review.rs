@@ -4,72 +4,43 @@ use domain::assist::{Problem, WarningKind};
 use domain::document::planned_draft::TopicKind;
 use meaning::{Kind, Value};
 
-use super::{Assignment, sentences};
+use super::Assignment;
 use crate::check::{Judged, judge};
-use crate::links::{is_hashtag, split_tail};
+use crate::links::split_tail;
 use crate::voice::is_emoji;
 use crate::words::{cut, is_near_copy, stems, words};
-use crate::{Brief, Style, Target, answer};
+use crate::{Target, answer};
 
-/// A post that lost a sentence must still have this many of the source's words, or half of them.
-const SHARED_MIN: usize = 5;
 /// Small models pad a post with these. They may stay if the source or an example of the voice has them.
 const PRAISE: &str = "best finest perfect unique secret healthy ultimate unforgettable \
     beste besten bester bestes perfekt perfekte perfekten einzigartig einzigartige einzigartigen gesund gesunde";
 
 impl Assignment<'_> {
-    /// The post without its link and hashtags. Sentences that invent something are left out.
+    /// The whole answer as a post. It loses only the emoji that the user keeps removing.
     /// `others` are planned posts that it must not repeat.
     ///
     /// # Errors
-    /// What is wrong with the answer, if what remains is no post.
+    /// What is wrong with the answer. No sentence is left out to save the rest, which may depend on it.
     pub fn review(&self, raw: &str, cut_off: bool, others: &[String]) -> Result<String, Vec<Problem>> {
-        let answer = self.tidied(raw, cut_off, others);
-        let (mut text, mut problems) = (answer.clone(), self.problems(&self.brief, &answer));
-        if problems.iter().any(is_of_one_sentence) {
-            // comparing each sentence with the earlier posts would only cost time
-            let brief = Brief { style: Style { recent: Vec::new(), ..self.brief.style.clone() }, ..self.brief.clone() };
-            text = sentences::keeping(&answer, |one| !self.problems(&brief, one).iter().any(is_of_one_sentence));
-            if self.still_stands(&text, &answer) {
-                problems = self.problems(&self.brief, &text);
-            }
-        }
-        let text = sentences::fitted(&text, |text| self.is_short_enough(text));
-        problems.extend(self.lost_date(&text));
-        problems.extend((problems.is_empty() && self.is_unrelated(&text)).then_some(Problem::OffTopic));
-        let repeated = others.iter().find(|other| is_near_copy(&text, split_tail(other).0));
-        problems.extend(repeated.map(|other| Problem::TooSimilar { to: cut(other, 50) }));
-        if problems.is_empty() { Ok(text) } else { Err(problems) }
-    }
-
-    /// Without hashtags, unwanted emoji, an unfinished sentence, a closing "Want to know more?" or another post's closing.
-    fn tidied(&self, raw: &str, cut_off: bool, others: &[String]) -> String {
-        let answer = answer::unwrapped(&self.brief, raw);
-        let answer = if self.style.emoji { answer } else { without_emoji(&answer) };
-        let untagged = |token: &str| {
-            let is_tag = is_hashtag(token.trim_end_matches(|letter: char| !letter.is_alphanumeric()));
-            token.strip_prefix('#').filter(|_| is_tag).unwrap_or(token).to_owned()
-        };
-        let answer: String = split_tail(&answer).0.split_inclusive(char::is_whitespace).map(untagged).collect();
-        let mut sentences = sentences::split(&answer);
         if cut_off {
-            sentences.pop();
+            return Err(vec![Problem::CutOff]);
         }
-        let source = stems(&self.material());
-        let is_filler = |last: &&str| {
-            let last = last.trim();
-            (last.ends_with('?') || others.iter().any(|other| other.contains(last))) && stems(last).is_disjoint(&source)
-        };
-        if sentences.len() > 2 && sentences.last().is_some_and(is_filler) {
-            sentences.pop();
-        }
-        sentences.concat().trim().to_owned()
+        let answer = answer::unwrapped(&self.brief, raw);
+        let text = if self.style.emoji == Some(false) { without_emoji(&answer) } else { answer };
+        let text = text.trim();
+        let mut problems = self.problems(text);
+        problems.extend(self.over_limits(split_tail(text).0));
+        problems.extend(self.lost_date(text));
+        problems.extend((problems.is_empty() && self.is_unrelated(text)).then_some(Problem::OffTopic));
+        let repeated = others.iter().find(|other| is_near_copy(split_tail(text).0, split_tail(other).0));
+        problems.extend(repeated.map(|other| Problem::TooSimilar { to: cut(other, 50) }));
+        if problems.is_empty() { Ok(text.to_owned()) } else { Err(problems) }
     }
 
     /// Nobody has asked for this post, so a doubt counts as much as a failed check.
-    fn problems(&self, brief: &Brief, text: &str) -> Vec<Problem> {
+    fn problems(&self, text: &str) -> Vec<Problem> {
         let anywhere = Target { rules: Vec::new(), network: None, number: 0 };
-        let Judged { mut problems, warnings, .. } = judge(brief, &anywhere, text, false, &[]);
+        let Judged { mut problems, warnings, .. } = judge(&self.brief, &anywhere, text, false, &[]);
         problems.extend(warnings.into_iter().filter_map(|warning| match warning.kind {
             WarningKind::Lost => None,
             WarningKind::Added => Some(Problem::Invented { text: warning.text }),
@@ -116,14 +87,6 @@ impl Assignment<'_> {
         text.get(period.span).map(str::to_owned)
     }
 
-    fn still_stands(&self, rest: &str, answer: &str) -> bool {
-        let (subject, source, kept) = (stems(&self.topic.source.title), stems(&self.material()), stems(rest));
-        let names_subject = !subject.is_disjoint(&kept) || subject.is_disjoint(&stems(answer));
-        names_subject
-            && source.intersection(&kept).count() >= SHARED_MIN.min(source.len().div_ceil(2))
-            && !rest.ends_with(['?', ':'])
-    }
-
     /// The general check lets anything pass if the source is too short to tell its language.
     fn is_unrelated(&self, text: &str) -> bool {
         let material = self.material();
@@ -145,19 +108,6 @@ impl Assignment<'_> {
         let lost = days(source).into_iter().next().filter(|_| is_fact && days(text).is_empty())?;
         Some(Problem::NumberLost { number: source.get(lost.span)?.to_owned() })
     }
-}
-
-const fn is_of_one_sentence(problem: &Problem) -> bool {
-    matches!(
-        problem,
-        Problem::LinkAdded { .. }
-            | Problem::MentionAdded { .. }
-            | Problem::NumberAdded { .. }
-            | Problem::Invented { .. }
-            | Problem::Changed { .. }
-            | Problem::Swapped { .. }
-            | Problem::Banned { .. }
-    )
 }
 
 fn without_emoji(text: &str) -> String {
