@@ -23,6 +23,8 @@ const SIMILAR_AMOUNT: f64 = 0.6;
 const SIMILAR_ITEMS_MAX: usize = 3;
 /// With fewer words in common, a sentence may be about something else.
 const QUOTED_NAMES_MIN: usize = 3;
+/// An item's name is at most this many lines above its price in a post.
+const LINES_ABOVE: usize = 4;
 /// Edited passages that are looked at for replaced values.
 const EDITS_MAX: usize = 500;
 
@@ -86,6 +88,7 @@ impl Index {
             conflicts.extend(found.map(|span| Conflict::new(ConflictKind::Avoid, &span, passage, &(0..0))));
         }
         conflicts.extend(sentences.iter().filter_map(|sentence| self.opposite(text, sentence)));
+        conflicts.retain(|one| one.kind == ConflictKind::Avoid || !self.is_copied(text, &sentences, &one.span));
         conflicts.sort_by_key(|conflict| conflict.span.start);
         conflicts.dedup_by(|later, earlier| later.span.start < earlier.span.end);
         for conflict in &mut conflicts {
@@ -94,6 +97,26 @@ impl Index {
             }
         }
         conflicts
+    }
+
+    /// Whether a passage has the sentence at `span` word for word. A short one, such as a price, must also follow its item's name.
+    fn is_copied(&self, text: &str, sentences: &[Range<usize>], span: &Range<usize>) -> bool {
+        let own = sentences.iter().find(|sentence| sentence.contains(&span.start)).unwrap_or(span);
+        let (sentence, before) = (slice(text, own.start..own.end.max(span.end)), slice(text, 0..own.start));
+        let plain = |text: &str| {
+            let parts = text.split(|c: char| !c.is_alphanumeric()).filter(|part| !part.is_empty());
+            parts.fold(" ".to_owned(), |all, part| all + part + " ").to_lowercase()
+        };
+        let above: Vec<&str> = before.lines().rev().filter(|line| !line.is_empty()).take(LINES_ABOVE).collect();
+        let own = words(sentence);
+        let is_long = own.iter().filter(|word| word.is_name() && !has_digit(&word.stem)).count() >= QUOTED_NAMES_MIN;
+        let all: Vec<Word> = above.iter().filter(|_| !is_long).flat_map(|line| words(line)).chain(own).collect();
+        let (copied, above) = (plain(sentence), Vec::from_iter(above.into_iter().map(plain)));
+        let passages = self.candidates(all.iter().filter_map(Word::term), CANDIDATES, |_| true);
+        passages.into_iter().any(|passage| {
+            let is_named = || above.contains(&plain(passage.name().unwrap_or(passage.heading())));
+            plain(&passage.text).contains(&copied) && (is_long || is_named())
+        })
     }
 
     /// Whether the claim's sentence repeats a paragraph that has this value and no other of its kind. Its subject may be only "it".

@@ -145,7 +145,7 @@ pub(crate) fn items(line: &str, are_bare: bool) -> Vec<Vec<String>> {
                 Form::Cents => is_cell || surest < Some(Form::Currency),
                 Form::Currency => true,
             };
-            if is_price && !is_in_sentence(tokens, &price) {
+            if is_price && !is_in_sentence(tokens, &price) && !is_surcharge(tokens, &price) {
                 let joined = |range| tokens.get(range).map(|tokens: &[&str]| tokens.join(" ")).unwrap_or_default();
                 parts.extend([(joined(done..price.start), false), (joined(price.clone()), true)]);
                 done = price.end;
@@ -157,6 +157,12 @@ pub(crate) fn items(line: &str, are_bare: bool) -> Vec<Vec<String>> {
     }
     parts.retain(|(text, _)| text.contains(char::is_alphanumeric));
     grouped(&parts)
+}
+
+/// "Vans + £15" is added to a price.
+fn is_surcharge(tokens: &[&str], price: &Range<usize>) -> bool {
+    let is_added = tokens.get(price.start).is_some_and(|token| token.starts_with('+'));
+    is_added || tokens.get(price.start.wrapping_sub(1)) == Some(&"+")
 }
 
 /// "Rye costs €5" and "€1 off" are read by their grammar.

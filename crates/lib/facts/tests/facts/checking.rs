@@ -79,6 +79,36 @@ fn a_long_row_keeps_its_price_with_its_name() {
     assert_eq!(marked(&index, post), post);
 }
 
+#[test]
+fn a_surcharge_is_no_price_of_its_item() {
+    for text in [
+        "Wash | £25\n# Wax coat\n* Vans + £15\nstarting around £120",
+        "Wash | £25\nWax coat * Vans + £15 | starting around £120",
+        "# Wax coat\nVans +£15\n£120",
+    ] {
+        let index = index(text);
+        let items = index.passages().iter().filter(|one| one.name().is_some()).map(facts::Passage::text);
+        assert!(items.clone().all(|row| !row.contains("£15") || row.contains("£120")), "{:?}", Vec::from_iter(items));
+        assert_eq!(marked(&index, "A wax coat costs £120."), "A wax coat costs £120.");
+    }
+}
+
+#[test]
+fn the_facts_own_words_never_contradict_them() {
+    let index = index(
+        "# Kite diary\nRs. 1,400\n# Wren poster\nRs. 750\n# Hare calendar\nRs. 520\n\
+         # Visits\nA guided tour costs $12 for adults.\nA guided tour costs $15 for adults with tea.",
+    );
+    for post in [
+        "Wren poster\n\nRs. 750\nWren poster Rs. 750",
+        "Kite diary\n\nRs. 1,400",
+        "The Wren poster is [Rs. 700].",
+        "A guided tour costs $15 for adults with tea.",
+    ] {
+        assert_eq!(marked(&index, post), post);
+    }
+}
+
 fn shuffled() -> impl Strategy<Value = String> {
     let word = prop::sample::select(CASES.split_inclusive([' ', '\n']).collect::<Vec<_>>()).prop_map(str::to_owned);
     prop::collection::vec(prop_oneof![9 => word, 1 => "\\PC{0,4}"], 0..90).prop_map(|words| words.concat())
