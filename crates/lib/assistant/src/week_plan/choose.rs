@@ -6,10 +6,16 @@ use domain::document::plan_memory::Lesson;
 use domain::document::planned_draft::{Topic, TopicKind};
 use jiff::civil::{Date, DateTime, Time};
 
+use super::shape::Shape;
 use super::{Keywords, keywords, shared};
 
 /// An event this many days after a slot is worth announcing.
 const SOON_DAYS: i32 = 21;
+/// Of seven posts, at most this many have a price, quote somebody, portray somebody, or are only a subject to write about.
+const OFFERS_MAX: usize = 3;
+const QUOTATIONS_MAX: usize = 2;
+const PORTRAITS_MAX: usize = 2;
+const PROMPTS_MAX: usize = 2;
 
 /// A topic that a slot may get.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -75,9 +81,28 @@ struct Open {
     /// Without the words that many candidates share.
     words: Words,
     score: i32,
+    shape: Option<Shape>,
 }
 
 impl Open {
+    /// A subject that nobody asked for, with no words to post.
+    const fn is_prompt(&self) -> bool {
+        self.candidate.topic.needs_writing && matches!(self.candidate.topic.kind, TopicKind::Fact | TopicKind::Audience)
+    }
+
+    /// What it shares its limit with, and how many of those `slots` may get.
+    const fn limit(&self, slots: usize) -> Option<(Option<Shape>, usize)> {
+        let of_seven = match self.shape {
+            Some(Shape::Offer) => OFFERS_MAX,
+            Some(Shape::Quotation) => QUOTATIONS_MAX,
+            Some(Shape::Person) => PORTRAITS_MAX,
+            Some(Shape::Hours) => 1,
+            None if self.is_prompt() => PROMPTS_MAX,
+            _ => return None,
+        };
+        Some((self.shape, (of_seven * slots).div_ceil(7)))
+    }
+
     /// Lowers the score if the other text touches on this topic. Returns false if the topic would repeat it.
     fn survives(&mut self, other: &Recent, theirs: &Words) -> bool {
         let (source, ours) = (&self.candidate.topic.source, &self.words);
@@ -90,7 +115,9 @@ impl Open {
         let common = shared(&ours.all, &theirs.all);
         let is_named = !ours.title.is_empty() && ours.title.is_subset(&theirs.all);
         let is_about_it = is_named && other.title.is_empty() && ours.title.len() >= 2;
-        let repeats = (!source.link.is_empty() && other.text.contains(&source.link))
+        // a page has many topics, and an article only one
+        let is_article = matches!(self.candidate.topic.kind, TopicKind::Article | TopicKind::Trend);
+        let repeats = (is_article && !source.link.is_empty() && other.text.contains(&source.link))
             || (!ours.title.is_empty() && ours.title == theirs.title)
             || (common >= 3 && 5 * common >= 3 * ours.all.len().min(theirs.all.len()))
             || (is_about_it && (other.is_scheduled || common > ours.title.len()));
@@ -121,7 +148,8 @@ fn open(candidates: Vec<Candidate>, lessons: &[Lesson], language: &str) -> Vec<O
         let learned = |lesson: Lesson, points: i32| if lessons.contains(&lesson) { points } else { 0 };
         let learned = learned(Lesson::MoreOf { kind: *kind }, 25) + learned(Lesson::LessOf { kind: *kind }, -100);
         let (words, score) = (Words::of(&source.title, &source.text, language), weights(*kind).0 + learned);
-        Open { score: score + candidate.quality, candidate, words }
+        let shape = Shape::of_topic(&candidate.topic, language);
+        Open { score: score + candidate.quality, candidate, words, shape }
     });
     let mut open: Vec<Open> = scored.collect();
     let mut counts = BTreeMap::<String, usize>::new();
@@ -149,19 +177,26 @@ pub fn choose(
         open.retain_mut(|one| one.survives(other, &theirs));
     };
     recent.iter().for_each(|other| exclude(&mut open, other));
-    let take = |open: &mut Vec<Open>, at: usize| {
-        let taken = open.remove(at).candidate;
-        let Topic { kind, source, origin, .. } = &taken.topic;
+    let mut counts = BTreeMap::<Option<Shape>, usize>::new();
+    let mut take = |open: &mut Vec<Open>, at: usize| {
+        let taken = open.remove(at);
+        let Topic { kind, source, origin, .. } = &taken.candidate.topic;
         let text = format!("{}\n{}", source.text, source.link);
         exclude(open, &Recent { title: source.title.clone(), text, is_scheduled: false });
-        for Open { candidate: Candidate { topic, .. }, score, .. } in open {
+        if let Some(limit @ (shape, most)) = taken.limit(slots.len()) {
+            let count = counts.entry(shape).or_default();
+            *count += 1;
+            open.retain(|one| *count < most || one.limit(slots.len()) != Some(limit));
+        }
+        for Open { candidate: Candidate { topic, .. }, score, shape, .. } in open {
             *score -= if topic.kind == *kind { weights(*kind).1 } else { 0 };
-            *score -= if topic.origin == *origin && !origin.is_empty() { 7 } else { 0 };
+            *score -= if topic.origin == *origin && !origin.is_empty() { 4 } else { 0 };
+            *score -= if *shape == taken.shape && shape.is_some() { 5 } else { 0 };
         }
         taken
     };
 
-    let mut chosen: Vec<Option<Candidate>> = vec![None; slots.len()];
+    let mut chosen: Vec<Option<Open>> = slots.iter().map(|_| None).collect();
     // the user's dated ideas go first, and those with a time before the others
     for needs_time in [true, false] {
         for (slot, place) in slots.iter().zip(&mut chosen).filter(|(_, place)| place.is_none()) {
@@ -171,14 +206,12 @@ pub fn choose(
             *place = open.iter().position(is_due).map(|at| take(&mut open, at));
         }
     }
-    let mut previous: Option<(TopicKind, String)> = None;
+    let mut previous: Option<(TopicKind, Option<Shape>)> = None;
     for (slot, place) in slots.iter().zip(&mut chosen) {
-        let score = |Open { candidate, score, .. }: &Open| {
-            let follows_its_like = previous
-                .as_ref()
-                .is_some_and(|(kind, origin)| *kind == candidate.topic.kind && *origin == candidate.topic.origin);
-            score + if candidate.days_left(slot.date()).is_some() { 25 } else { 0 }
-                - if follows_its_like { 20 } else { 0 }
+        let score = |one: &Open| {
+            let is_soon = one.candidate.days_left(slot.date()).is_some();
+            let follows_its_like = previous == Some((one.candidate.topic.kind, one.shape));
+            (!one.is_prompt(), one.score + if is_soon { 25 } else { 0 } - if follows_its_like { 8 } else { 0 })
         };
         let fitting = open.iter().enumerate().filter(|(_, one)| one.candidate.fits(slot.date()));
         // of equal ones the first
@@ -186,9 +219,9 @@ pub fn choose(
         if place.is_none() {
             *place = best.map(|at| take(&mut open, at));
         }
-        previous = place.as_ref().map(|one| (one.topic.kind, one.topic.origin.clone()));
+        previous = place.as_ref().map(|one| (one.candidate.topic.kind, one.shape));
     }
-    chosen
+    chosen.into_iter().map(|one| Some(one?.candidate)).collect()
 }
 
 /// For each text, the fact that is most clearly about the same thing. No fact is named twice: the closest text gets it.

@@ -4,15 +4,17 @@ use jiff::ToSpan as _;
 use jiff::civil::Date;
 use meaning::{Fact, Unit, Value};
 
-use super::Phrases;
+use super::phrases::Phrases;
 
 /// A date without a year lies at most this many days after its text was stored. Otherwise it is last year's.
 const AHEAD_DAYS: i64 = 240;
+/// An earlier year is history, and no forgotten announcement.
+const PAST_YEARS: i16 = 20;
 /// Bytes between a date and its weekday or year.
 const NEAR: usize = 6;
 /// Words that make a past date part of a story.
 const HISTORY: &str = "since, founded, established, opened, born, won, seit, gegründet, eröffnet, gewonnen, fundad*, \
-    depuis, fondé*";
+    depuis, fondé*, desde, créé*, sinds, dal, began, started";
 type MonthAndDay = (i8, i8);
 /// Holidays, with the first and the last day for posts about them.
 const HOLIDAYS: [(&str, MonthAndDay, MonthAndDay); 5] = [
@@ -42,19 +44,17 @@ pub fn last_day(text: &str, language: &str, stored: Date) -> Option<Date> {
     days.max().filter(|last| *last >= stored || !Phrases::of(text).has(HISTORY))
 }
 
-/// Whether a text is about another time of the year: it names only months that aren't near, or its title names a holiday that
-/// isn't, or a year that is over.
+/// Whether a text is about another time of the year: it names only months that aren't near, or a holiday that isn't, or its
+/// title names a year that is over.
 pub(super) fn is_out_of_season(title: &str, text: &str, language: &str, day: Date) -> bool {
-    let (in_title, now) = (Phrases::of(title), (day.month(), day.day()));
-    if HOLIDAYS.iter().any(|(words, first, last)| in_title.has(words) && !(*first..=*last).contains(&now)) {
-        return true;
-    }
-    let years = meaning::values(title, Some(language));
-    let latest = years.iter().filter_map(year).max();
-    if latest.is_some_and(|year| (day.year() - 10..day.year()).contains(&year)) && !in_title.has(HISTORY) {
-        return true;
-    }
     let whole = format!("{title}\n{text}");
+    let (phrases, now) = (Phrases::of(&whole), (day.month(), day.day()));
+    if HOLIDAYS.iter().any(|(words, first, last)| phrases.has(words) && !(*first..=*last).contains(&now)) {
+        return true;
+    }
+    if names_past_year(title, day) {
+        return true;
+    }
     let values = meaning::values(&whole, Some(language));
     let months = values.iter().filter_map(|fact| match fact.value {
         Value::Date { month, day: None, .. } if year_of(&values, fact).is_none() => i8::try_from(month).ok(),
@@ -66,7 +66,30 @@ pub(super) fn is_out_of_season(title: &str, text: &str, language: &str, day: Dat
         [only] => ahead(day.month(), *only) <= 3,
         [first, .., last] => ahead(*first, day.month()) <= ahead(*first, *last) || ahead(day.month(), *first) == 1,
     };
-    !is_near && !Phrases::of(&whole).has(HISTORY)
+    !is_near && !phrases.has(HISTORY)
+}
+
+/// Whether the latest year that a text names is over, and the text isn't telling a story.
+pub(super) fn names_past_year(text: &str, day: Date) -> bool {
+    let numbers = text.split(|letter: char| !letter.is_ascii_digit()).filter(|number| number.len() == 4);
+    let years = numbers.filter_map(|number| number.parse::<i16>().ok());
+    let latest = years.filter(|year| (day.year() - PAST_YEARS..day.year() + PAST_YEARS).contains(year)).max();
+    latest.is_some_and(|year| year < day.year()) && !Phrases::of(text).has(HISTORY)
+}
+
+/// Whether each day that a text names has its year or its weekday.
+pub(super) fn is_surely_dated(text: &str, language: &str) -> bool {
+    let values = meaning::values(text, Some(language));
+    let mut days = values.iter().filter(|fact| matches!(fact.value, Value::Date { day: Some(_), .. }));
+    days.all(|fact| year_of(&values, fact).is_some() || weekdays_of(&values, fact).is_some())
+}
+
+fn weekdays_of(values: &[Fact], of: &Fact) -> Option<u8> {
+    let before = |other: &&Fact| (other.span.end..=other.span.end + NEAR).contains(&of.span.start);
+    values.iter().filter(before).find_map(|other| match other.value {
+        Value::Weekdays(days) => Some(days),
+        _ => None,
+    })
 }
 
 fn year(fact: &Fact) -> Option<i16> {
@@ -87,11 +110,7 @@ fn resolve(values: &[Fact], fact: &Fact, month: u32, day: u32, stored: Date) -> 
     if let Some(year) = year_of(values, fact) {
         return Date::new(year, month, day).ok();
     }
-    let before = |other: &&Fact| (other.span.end..=other.span.end + NEAR).contains(&fact.span.start);
-    let weekdays = values.iter().filter(before).find_map(|other| match other.value {
-        Value::Weekdays(days) => Some(days),
-        _ => None,
-    });
+    let weekdays = weekdays_of(values, fact);
     let latest_first =
         || [1, 0, -1, -2].into_iter().filter_map(|years| Date::new(stored.year() + years, month, day).ok());
     let on_weekday =

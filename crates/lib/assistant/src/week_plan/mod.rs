@@ -5,16 +5,23 @@ mod choose;
 mod dates;
 mod lessons;
 mod passages;
+mod phrases;
 mod pictures;
-mod unfit;
+mod prose;
+mod sections;
+mod shape;
 
 use std::collections::BTreeSet;
 
 pub use choose::{Candidate, Recent, choose, related};
 pub use dates::last_day;
 pub use lessons::{Decision, Learned, current, learn, preferences};
-pub use passages::{Excerpt, from_facts};
+#[expect(deprecated, reason = "it was released")]
+pub use passages::from_facts;
+pub use passages::{Excerpt, topics_of};
 pub use pictures::{Photo, Photos, card};
+pub(crate) use prose::is_generic;
+pub use shape::format_of;
 
 type Keywords = BTreeSet<String>;
 
@@ -36,24 +43,4 @@ pub fn shortened(text: &str, limit: usize) -> String {
     let start: String = line.chars().take(limit.saturating_sub(1)).collect();
     let words = start.rsplit_once(' ').map_or(start.as_str(), |(words, _)| words);
     format!("{}…", words.trim_end_matches([',', ';', ':', '.']))
-}
-
-/// A text's lowercase words, for finding phrases.
-struct Phrases(String);
-
-impl Phrases {
-    fn of(text: &str) -> Self {
-        Self(format!(" {} ", crate::words::words(text).join(" ")))
-    }
-
-    /// `list` is separated by commas. A phrase that ends in `*` may go on.
-    fn has(&self, list: &str) -> bool {
-        list.split(',').map(str::trim).any(|phrase| {
-            let (phrase, is_open) = phrase.strip_suffix('*').map_or((phrase, false), |start| (start, true));
-            self.0.match_indices(phrase).any(|(at, _)| {
-                let is_space = |at: usize| self.0.as_bytes().get(at) == Some(&b' ');
-                is_space(at.wrapping_sub(1)) && (is_open || is_space(at + phrase.len()))
-            })
-        })
-    }
 }

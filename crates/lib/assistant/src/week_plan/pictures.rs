@@ -6,10 +6,20 @@ use domain::id::MediaId;
 use domain::image_cards::Slide;
 use meaning::{Kind, Value};
 
-use super::{Keywords, Phrases, keywords, shared};
+use super::phrases::Phrases;
+use super::prose::{TITLE_MAX, is_generic, is_whole, names_a_person};
+use super::shape::{Shape, quotation};
+use super::{Keywords, keywords, shared};
+use crate::post::sentences::split;
 
-/// Characters of the sentence below a card's headline.
-const SENTENCE_MAX: usize = 140;
+/// Characters of the sentence below a card's headline, and of the fields of an offer's card.
+const SENTENCE_MAX: usize = 200;
+const OFFER_HEADLINE_MAX: usize = 60;
+const OFFER_TEXT_MAX: usize = 100;
+const PRICE_MAX: usize = 14;
+const AUTHOR_MAX: usize = 40;
+/// The words at the start of a text by which its box is known.
+const OPENING_WORDS: usize = 8;
 /// Words that make a bare price or date misleading.
 const QUALIFIERS: &str = "from, per, each, month*, year*, week*, slice, up to, until, till, by, before, off, save, instead, over, \
     ab, pro, je, jede*, monat*, jahr*, bis, statt, rabatt, desde, por, hasta, mes, dès, partir, par, mois, jusqu, até, mês";
@@ -19,57 +29,134 @@ pub struct Photo {
     pub media: MediaId,
     /// Its alt text, name and tags.
     pub description: String,
-    /// The text next to it on the website that it came from.
+    /// The text of its own box on the website that it came from, with the heading on the first line.
     pub context: String,
+}
+
+#[derive(Debug)]
+struct Known {
+    media: MediaId,
+    /// The lines of its description.
+    labels: Vec<Keywords>,
+    /// The first line of its box, and all of it.
+    heading: Phrases,
+    context: Phrases,
+    /// The page that shows it, if it is from the website.
+    page: Option<String>,
+    shows_a_person: bool,
 }
 
 /// The photos that are still free, the preferred one first.
 #[derive(Debug)]
 pub struct Photos {
-    photos: Vec<(MediaId, Keywords, Keywords)>,
+    photos: Vec<Known>,
     language: String,
 }
 
 impl Photos {
     pub fn new(photos: &[Photo], language: &str) -> Self {
-        let read =
-            |photo: &Photo| (photo.media, keywords(&photo.description, language), keywords(&photo.context, language));
+        let read = |photo: &Photo| Known {
+            media: photo.media,
+            labels: photo.description.lines().map(|line| keywords(line, language)).collect(),
+            heading: Phrases::of(photo.context.lines().next().unwrap_or_default()),
+            context: Phrases::of(&photo.context),
+            page: None,
+            shows_a_person: names_a_person(photo.description.lines().next().unwrap_or_default(), language),
+        };
         Self { photos: photos.iter().map(read).collect(), language: language.to_owned() }
     }
 
-    /// The photo that shows this topic best. One shared word isn't enough: rye bread isn't banana bread.
+    /// Notes that the owner accepted this photo from a page of the website. Without a box, it then suits a general post.
+    pub fn set_page(&mut self, media: MediaId, page: &str) {
+        if let Some(photo) = self.photos.iter_mut().find(|photo| photo.media == media) {
+            photo.page = Some(page.to_owned());
+        }
+    }
+
+    /// The photo of this very topic: the one in its box, or one without a box whose description names it.
     pub fn best(&self, source: &Source) -> Option<MediaId> {
-        if self.photos.is_empty() {
+        // a quotation has its card, which names the author
+        if self.photos.is_empty() || quotation(&source.text).is_some() {
             return None;
         }
-        let (title, text) = (keywords(&source.title, &self.language), keywords(&source.text, &self.language));
-        let score = |(media, shown, context): &(MediaId, Keywords, Keywords)| {
-            let (named, mentioned) = (shared(&title, shown), shared(&text, shown));
-            let is_beside =
-                !title.is_empty() && title.is_subset(context) && 2 * shared(&text, context) >= text.len().min(12);
-            let is_shown = 2 * named > title.len() || (named > 0 && 2 * named == title.len() && mentioned > named);
-            (is_shown || is_beside || mentioned >= 3)
-                .then_some((*media, 4 * named + mentioned + 6 * usize::from(is_beside)))
+        let (title, text) = (Phrases::of(&source.title), Phrases::of(&source.text));
+        let opening: Vec<&str> = source.text.split_whitespace().take(OPENING_WORDS).collect();
+        let (is_telling, opening) = (opening.len() == OPENING_WORDS, Phrases::of(&opening.join(" ")));
+        let is_subject = !is_generic(&source.title);
+        let is_in_box = |photo: &&Known| {
+            let has_text = photo.context.contains(&opening);
+            // two boxes may have the same heading, such as a job title
+            let is_only_heading = photo.context == photo.heading || text.contains(&photo.context);
+            (has_text && (is_telling || photo.context.starts_with(&title)))
+                || (is_subject && photo.heading == title && (is_only_heading || is_on_page(photo, source)))
         };
-        self.photos.iter().rev().filter_map(score).max_by_key(|(_, score)| *score).map(|(media, _)| media)
+        let named = keywords(&source.title, &self.language);
+        let names_it = |photo: &&Known| {
+            // a shop's "Chocolate cake pops" aren't its "Chocolate cake"
+            let is_it = |label: &Keywords| if photo.page.is_some() { *label == named } else { named.is_subset(label) };
+            is_subject && !named.is_empty() && photo.context.is_empty() && photo.labels.iter().any(is_it)
+        };
+        self.photos.iter().find(is_in_box).or_else(|| self.photos.iter().find(names_it)).map(|photo| photo.media)
+    }
+
+    /// A website's photo that belongs to no topic, if this post is about the business and not one person or product.
+    pub fn general(&self, topic: &Topic) -> Option<MediaId> {
+        let (Source { title, text, .. }, language) = (&topic.source, self.language.as_str());
+        let is_free = |photo: &&Known| photo.page.is_some() && photo.context.is_empty() && !photo.shows_a_person;
+        self.photos.iter().find(is_free)?;
+        let said = keywords(text, language);
+        let is_general = match Shape::of_topic(topic, language)? {
+            Shape::About | Shape::Hours => true,
+            // a product's text repeats its name, or doesn't speak of "us"
+            Shape::Subject => {
+                Phrases::of(text).opens_with(&format!("we {language}"), 1)
+                    && shared(&keywords(title, language), &said) == 0
+            }
+            _ => false,
+        };
+        // a photo that describes something else is better left out
+        let fit = |photo: &Known| {
+            let label = photo.labels.first().filter(|label| !label.is_empty());
+            label.map_or(Some(0), |label| Some(shared(label, &said)).filter(|count| *count > 0))
+        };
+        let free = self.photos.iter().rev().filter(is_free).filter(|_| is_general && !names_a_person(text, language));
+        let scored =
+            free.filter_map(|photo| Some((fit(photo)? + 2 * usize::from(is_on_page(photo, &topic.source)), photo)));
+        scored.max_by_key(|(score, _)| *score).map(|(_, photo)| photo.media)
     }
 
     pub fn remove(&mut self, used: MediaId) {
-        self.photos.retain(|(media, ..)| *media != used);
+        self.photos.retain(|photo| photo.media != used);
     }
 }
 
-/// A card in the source's own words: an event with its date, an offer with its price, or a statement.
+fn is_on_page(photo: &Known, source: &Source) -> bool {
+    photo.page.as_ref() == Some(&source.link)
+}
+
+fn slide(template: &str, fields: &[(&str, Option<&str>)]) -> Slide {
+    let fields = fields.iter().filter_map(|(id, text)| Some(((*id).to_owned(), (*text)?.to_owned()))).collect();
+    Slide { template: template.to_owned(), fields, ..Slide::default() }
+}
+
+/// A card in the source's own words: a quotation with its author, an event with its date, an offer with its price, or a statement.
 pub fn card(topic: &Topic, headline: &str, language: &str) -> Slide {
     let is_fact = !topic.needs_writing && !matches!(topic.kind, TopicKind::Article | TopicKind::Trend);
     let text = if is_fact { topic.source.text.as_str() } else { "" };
+    if let Some((words, byline)) = quotation(text) {
+        let (author, role) = byline.split_once(", ").map_or((byline, None), |(author, role)| (author, Some(role)));
+        let field = if author.chars().count() <= AUTHOR_MAX { "author" } else { "role" };
+        return slide("quote", &[("headline", Some(words)), ("role", role), (field, Some(author))]);
+    }
     let sentences = meaning::sentences(text);
     let values = meaning::values(text, Some(language));
     let only = |kind: Kind| {
         let mut found = values.iter().filter(|fact| fact.value.kind() == kind);
         let fact = found.next().filter(|_| found.next().is_none())?;
         let sentence = text.get(sentences.iter().find(|span| span.contains(&fact.span.start))?.clone())?;
-        let is_plain = !Phrases::of(sentence).has(QUALIFIERS) && !matches!(fact.value, Value::Date { day: None, .. });
+        let phrases = Phrases::of(sentence);
+        let is_part = sentence.contains('+') || phrases.has(QUALIFIERS) || phrases.has_listed("extra");
+        let is_plain = !is_part && !matches!(fact.value, Value::Date { day: None, .. });
         let is_short =
             kind == Kind::Date || keywords(sentence, language).difference(&keywords(headline, language)).count() <= 1;
         // another cell of its row may say what exactly it is the price of
@@ -77,21 +164,24 @@ pub fn card(topic: &Topic, headline: &str, language: &str) -> Slide {
             kind == Kind::Date || text.lines().all(|line| line.contains(sentence) || line.ends_with(['.', '!']));
         text.get(fact.span.clone()).filter(|value| is_plain && is_short && is_alone && !headline.contains(value))
     };
+    let fits = |text: &str, most: usize| text.chars().count() <= most;
     let describes = |sentence: &&str| {
-        (20..=SENTENCE_MAX).contains(&sentence.chars().count())
-            && sentence.ends_with(['.', '!'])
-            && !sentence.contains(['|', '\n'])
-            && (!sentence.starts_with(headline.trim_end_matches('…')) || sentence.len() > 3 * headline.len())
+        let adds_to_it = !sentence.starts_with(headline) || sentence.len() > 3 * headline.len();
+        sentence.len() >= 20
+            && fits(sentence, SENTENCE_MAX)
+            && is_whole(sentence)
+            && adds_to_it
+            && !sentence.ends_with('?')
     };
-    let sentence = sentences.first().and_then(|span| text.get(span.clone())).filter(describes);
-    let (template, fields) = match (only(Kind::Date), only(Kind::Money)) {
-        (Some(date), _) => ("event", [("date", Some(date)), ("text", None)]),
+    let sentence = split(text).first().map(|first| first.trim()).filter(describes);
+    let price = only(Kind::Money).filter(|price| fits(price, PRICE_MAX) && fits(headline, OFFER_HEADLINE_MAX));
+    let title = ("headline", Some(headline));
+    match (only(Kind::Date).filter(|_| fits(headline, TITLE_MAX)), price) {
+        (Some(date), _) => slide("event", &[title, ("date", Some(date))]),
         (None, Some(price)) => {
-            ("offer", [("price", Some(price)), ("text", sentence.filter(|one| !one.contains(price)))])
+            let text = sentence.filter(|one| !one.contains(price) && fits(one, OFFER_TEXT_MAX));
+            slide("offer", &[title, ("price", Some(price)), ("text", text)])
         }
-        (None, None) => ("statement", [("label", None), ("text", sentence)]),
-    };
-    let fields = fields.into_iter().chain([("headline", Some(headline))]);
-    let fields = fields.filter_map(|(id, text)| Some((id.to_owned(), text?.to_owned()))).collect();
-    Slide { template: template.to_owned(), fields, ..Slide::default() }
+        (None, None) => slide("statement", &[title, ("text", sentence)]),
+    }
 }

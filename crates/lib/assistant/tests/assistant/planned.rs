@@ -38,7 +38,7 @@ fn only_the_last_message_depends_on_the_topic() {
 }
 
 #[test]
-fn a_sentence_that_invents_something_is_left_out() {
+fn an_answer_stays_whole_or_is_refused() {
     let (style, topic) = (no_habits(), topic("Cardamom Bun", BUN, ""));
     let assignment = assignment(&style, &topic, &[]);
     for invented in [
@@ -51,15 +51,39 @@ fn a_sentence_that_invents_something_is_left_out() {
         "Perfect with coffee.",
         "Order at evil.com now.",
         "Thanks, @eve!",
-        "Want to know more?",
-        "😋 #buns #yum",
     ] {
-        assert_eq!(assignment.review(&format!("{GOOD} {invented}"), false, &[]), Ok(GOOD.to_owned()), "{invented}");
+        assert!(assignment.review(&format!("{GOOD} {invented}"), false, &[]).is_err(), "{invented}");
     }
-    assert_eq!(assignment.review(&format!("{GOOD} And we"), true, &[]), Ok(GOOD.to_owned()));
-    let inviting = format!("{GOOD} See you there!");
-    assert_eq!(assignment.review(&inviting, false, &[]).as_ref(), Ok(&inviting));
-    assert_eq!(assignment.review(&inviting, false, &["Rye is in. See you there!".into()]), Ok(GOOD.to_owned()));
+    assert_eq!(assignment.review(&format!("{GOOD} And we"), true, &[]), Err(vec![Problem::CutOff]));
+    let lively = format!("Hungry? Good. 😋\n\n{GOOD}\n\nWho is coming? #buns");
+    assert_eq!(assignment.review(&lively, false, &[]), Ok(lively));
+    let long =
+        format!("{GOOD} {}", "Each knot of cardamom is made by our own hand, and we like that a lot. ".repeat(4));
+    let problems = self::assignment(&style, &topic, &[Network::X]).review(&long, false, &[]).unwrap_err();
+    assert!(problems.iter().any(|problem| matches!(problem, Problem::Limit { .. })), "{problems:?}");
+}
+
+#[test]
+fn a_link_never_forces_a_cut() {
+    let text = format!("{}Come in.", "We bake all night. ".repeat(14));
+    let (style, topic) = (no_habits(), topic("", &text, LINK));
+    let assignment = assignment(&style, &topic, &[Network::Mastodon, Network::X]);
+    assert_eq!(assignment.own_words().as_ref(), Some(&text));
+    let (common, versions) = assignment.versions(&text);
+    let mut texts = [common, versions[0].1.clone()];
+    texts.sort();
+    assert_eq!(texts, [text.clone(), format!("{text}\n\n{LINK}")]);
+}
+
+#[test]
+fn a_headline_is_a_whole_phrase() {
+    let style = no_habits();
+    let headline = |title, text: &str| assignment(&style, &topic(title, text, ""), &[]).headline();
+    let short = "We have baked beside the ferry since the winter when the harbour froze over";
+    assert_eq!(headline("We have baked beside the…", &format!("{short}. Come in.")), short);
+    assert_eq!(headline("About us", &format!("{short}.")), short);
+    let long = format!("{short}, and the gulls walked all the way across it to the lighthouse.");
+    assert_eq!(headline("We have baked beside the…", &long), "Quay Bakery");
 }
 
 #[test]
@@ -117,7 +141,7 @@ fn each_network_gets_its_own_form() {
         versions,
         [
             (Network::LinkedIn, format!("{folded}\n\n{LINK}")),
-            (Network::Instagram, format!("{folded}\n\n#CardamomBun #QuayBakery")),
+            (Network::Instagram, format!("{folded}\n\n#QuayBakery")),
             (Network::Reddit, format!("Cardamom Bun\n\n{text}")),
         ]
     );
@@ -142,7 +166,7 @@ proptest! {
     fn any_source_and_answer_give_a_post_that_fits(title in "\\PC{0,90}", text in "(\\PC{1,12}[ .?\n] ){0,60}") {
         let (style, topic) = (no_habits(), topic(&title, &text, LINK));
         let assignment = assignment(&style, &topic, &[Network::X]);
-        prop_assert!(assignment.headline().chars().count() <= 70);
+        prop_assert!(assignment.headline().chars().count() <= 120);
         for body in assignment.own_words().into_iter().chain(assignment.review(&text, false, &[]).ok()) {
             let (text, _) = assignment.versions(&body);
             let measures = measure(NetworkRules::of(Network::X), PartText { text: &text, ..PartText::default() });

@@ -1,5 +1,7 @@
+mod topics;
+
 use assistant::week_plan::{
-    Candidate, Decision, Excerpt, Photo, Photos, Recent, card, choose, from_facts, last_day, learn, related, shortened,
+    Candidate, Decision, Excerpt, Photo, Photos, Recent, card, choose, last_day, learn, related, shortened, topics_of,
 };
 use domain::assist::Source;
 use domain::document::plan_memory::{Lesson, PlanMemory};
@@ -19,7 +21,7 @@ fn excerpt<'a>(heading: &'a str, text: &'a str) -> Excerpt<'a> {
 }
 
 fn titles(excerpts: &[Excerpt<'_>], language: &str) -> Vec<String> {
-    from_facts(excerpts, language, TODAY).into_iter().map(|one| one.topic.source.title).collect()
+    topics_of("Mill Lane", excerpts, language, TODAY).into_iter().map(|one| one.topic.source.title).collect()
 }
 
 fn topic(kind: TopicKind, title: &str, text: &str) -> Topic {
@@ -53,7 +55,7 @@ fn notices_legal_text_and_footers_are_no_topics() {
             ..excerpt("Hosting", "Der Anbieter speichert Zugriffe sieben Tage lang.")
         },
     ];
-    let found = from_facts(&excerpts, "en", TODAY);
+    let found = topics_of("Mill Lane", &excerpts, "en", TODAY);
     let texts: Vec<&str> = found.iter().map(|one| one.topic.source.text.as_str()).collect();
     assert_eq!(texts, [excerpts[0].text]);
 }
@@ -71,10 +73,10 @@ fn past_events_and_expired_offers_are_no_topics() {
         excerpt("Christmas wreaths", "Tied by hand from fir, holly and dried oranges."),
         excerpt("Pumpkins", "Pick your own from our field, from September to November."),
         excerpt("Asparagus", "Cut fresh each morning in our field, from April to June."),
-        excerpt("Our story", "The farm shop opened on 3 May 1998 in an old dairy barn."),
+        excerpt("The barn", "The farm shop opened on 3 May 1998 in an old dairy barn."),
     ];
     // 19 June was a Friday in 2026
-    assert_eq!(titles(&excerpts, "en"), ["Summer fair", "Asparagus", "Our story"]);
+    assert_eq!(titles(&excerpts, "en"), ["Summer fair", "Asparagus", "The barn"]);
     assert_eq!(last_day("Der Kurs beginnt am 12.01.2027 um 18 Uhr.", "de", TODAY), Some(date(2027, 1, 12)));
     assert_eq!(last_day("Join us on 8 January.", "en", date(2026, 12, 20)), Some(date(2027, 1, 8)));
 }
@@ -89,7 +91,7 @@ fn each_item_of_a_list_is_a_topic_with_only_its_own_words() {
         excerpt("Events", "Wine tasting: six bottles from Portugal on 2 May 2027."),
         excerpt("Events", "Jazz brunch: a trio plays standards on 23 May 2027."),
     ];
-    let found = from_facts(&excerpts, "en", TODAY);
+    let found = topics_of("Mill Lane", &excerpts, "en", TODAY);
     assert_eq!(titles(&excerpts, "en"), ["Leek soup", "Lentil soup", "Jazz brunch"]);
     assert_eq!(
         (found[1].topic.source.text.as_str(), found[2].last),
@@ -101,7 +103,7 @@ fn each_item_of_a_list_is_a_topic_with_only_its_own_words() {
 fn a_row_reads_as_lines_in_its_own_order() {
     let text = |row| {
         let item = Excerpt { name: Some("Tart"), ..excerpt("Cakes", row) };
-        from_facts(&[item], "en", TODAY).remove(0).topic.source.text
+        topics_of("Mill Lane", &[item], "en", TODAY).remove(0).topic.source.text
     };
     assert_eq!(
         text("Tart · Baked to order · from £20 · Please call us first."),
@@ -251,7 +253,7 @@ proptest! {
         texts in prop::collection::vec("(31 February|2 May|Friday|9999|2027|3/4|£5|Ü|日本|soup|leek tart|: |\\. | |\n){0,24}", 1..5),
     ) {
         let excerpts: Vec<Excerpt<'_>> = texts.iter().map(|text| excerpt(&texts[0], text)).collect();
-        for one in from_facts(&excerpts, "en", TODAY) {
+        for one in topics_of("Mill Lane", &excerpts, "en", TODAY) {
             let title = &one.topic.source.title;
             prop_assert!(one.last.is_none_or(|last| last >= TODAY));
             prop_assert!(!title.is_empty() && *title == shortened(title, Draft::TITLE_MAX));

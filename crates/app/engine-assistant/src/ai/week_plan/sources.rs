@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use assistant::week_plan::{Candidate, Excerpt, Recent, choose, from_facts, last_day, related, shortened};
+use assistant::week_plan::{Candidate, Excerpt, Recent, choose, last_day, related, shortened, topics_of};
 use contract::ApiError;
 use contract::analytics::Filter;
 use contract::assistant::Source;
@@ -13,6 +13,7 @@ use contract::week_plan::{Topic, TopicKind};
 use domain::document::audience::Audience;
 use domain::document::campaign::Campaign;
 use domain::document::fact::Fact;
+use domain::document::website::Website;
 use domain::document::{Kind, Typed};
 use domain::job::plus;
 use domain::post::{Card, Draft};
@@ -38,6 +39,8 @@ const FEED_WAIT: Duration = Duration::from_secs(4);
 const TREND_DAYS: i64 = 3;
 const TOP_POSTS_MAX: usize = 5;
 const COLLECTED_MAX: u32 = 200;
+/// A text's language is told from its longest lines.
+const LINES_MAX: usize = 12;
 
 async fn facts(call: &Call) -> Result<Vec<Typed<Fact>>, ApiError> {
     let Some(persona) = call.persona() else { return Ok(Vec::new()) };
@@ -45,13 +48,22 @@ async fn facts(call: &Call) -> Result<Vec<Typed<Fact>>, ApiError> {
     Ok(stored.iter().filter_map(|document| document.read()).collect())
 }
 
-/// That of the persona's facts, or else its audience's.
+/// Sentences tell it better than headings and the names of dishes.
+fn language_of(text: &str) -> Option<String> {
+    let mut lines: Vec<&str> = text.lines().collect();
+    lines.sort_by_key(|line| std::cmp::Reverse(line.len()));
+    lines.truncate(LINES_MAX);
+    networks::language::detect(&lines.join("\n")).map(|code| code.as_str().to_owned())
+}
+
+/// The audience's, unless the persona's facts are all in others.
 pub(super) async fn language(call: &Call, audiences: &[Audience]) -> Result<String, ApiError> {
     let facts = facts(call).await?;
-    let sample: String = facts.iter().take(5).flat_map(|fact| fact.text.text.chars().take(400).chain(['\n'])).collect();
-    let detected = networks::language::detect(&sample).map(|code| code.as_str().to_owned());
+    let found: Vec<String> = facts.iter().take(5).filter_map(|fact| language_of(&fact.text.text)).collect();
     let of_audience = audiences.iter().filter_map(|one| one.language.split('-').next()).find(|code| !code.is_empty());
-    Ok(detected.unwrap_or_else(|| of_audience.unwrap_or("en").to_owned()))
+    let spoken = of_audience.filter(|code| found.is_empty() || found.iter().any(|one| one == code));
+    let most_used = found.iter().rev().max_by_key(|code| found.iter().filter(|one| one == code).count());
+    Ok(spoken.or(most_used.map(String::as_str)).unwrap_or("en").to_owned())
 }
 
 /// A topic whose words are no post yet. Its texts are cut to what is stored.
@@ -120,13 +132,18 @@ impl Planner {
         let Some(persona) = self.call.persona() else { return Ok(Vec::new()) };
         let (engine, language) = (&*self.call.engine, self.language.clone());
         let zone = slots::zone(engine);
-        let about = |Typed { id, text, updated_at, .. }: Typed<Fact>| {
-            let url = if text.source.starts_with("http") { text.source } else { String::new() };
-            (id, (url, zone.to_datetime(updated_at).date()))
-        };
-        let facts: BTreeMap<_, _> = facts(&self.call).await?.into_iter().map(about).collect();
+        let name = self.call.chosen.as_ref().map(|persona| persona.text.name.clone()).unwrap_or_default();
+        let (stored, home) = (facts(&self.call).await?, self.website.url.clone());
         let passages = crate::facts::passages_of(engine, persona).await?;
         let find = move || {
+            let is_spoken = |text: &str| language_of(text).is_none_or(|found| found == language);
+            let about = |Typed { id, text, updated_at, .. }: Typed<Fact>| {
+                let page = if text.source.starts_with("http") { text.source } else { String::new() };
+                let url = if id == Website::description_id(persona) { home.clone() } else { page };
+                (id, (url, zone.to_datetime(updated_at).date()))
+            };
+            let facts: BTreeMap<_, _> =
+                stored.into_iter().filter(|fact| is_spoken(&fact.text.text)).map(about).collect();
             let excerpts = passages.iter().filter_map(|passage| {
                 let (url, stored) = facts.get(&passage.quote.fact)?;
                 Some(Excerpt {
@@ -139,7 +156,7 @@ impl Planner {
                     is_hours: passage.is_hours,
                 })
             });
-            from_facts(&excerpts.collect::<Vec<_>>(), &language, day)
+            topics_of(&name, &excerpts.collect::<Vec<_>>(), &language, day)
         };
         blocking(find).await
     }
