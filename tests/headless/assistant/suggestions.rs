@@ -39,15 +39,15 @@ fn every_fault_of_a_model_gives_a_sentence() {
     let scene = Scene::new();
     let stream = |body: &str| Reply::Plain(200, "text/event-stream", body.to_owned());
     for (reply, fault) in [
-        (Reply::error(429, "slow down"), "rate_limited"),
+        (Reply::error(429, "insufficient_quota"), "rate_limited"),
         (Reply::error(401, "who are you"), "bad_key"),
         (Reply::error(404, "no such model"), "unknown_model"),
         (Reply::error(400, "the request exceeds the available context size"), "context_full"),
-        (Reply::error(503, "overloaded"), "refused"),
+        (Reply::error(500, "internal error"), "refused"),
         (Reply::Dropped("Rye bread is".into()), "interrupted"),
         (Reply::Plain(200, "text/html", "<h1>Welcome</h1>".into()), "bad_answer"),
         (stream("data: \u{1}{{{\n\n"), "bad_answer"),
-        (stream("data: {\"error\":{\"code\":429}}\n\n"), "rate_limited"),
+        (stream("data: {\"error\":{\"code\":402}}\n\n"), "rate_limited"),
     ] {
         scene.model.will([reply]);
         assert_eq!(scene.fault("suggest_text", shorten()), fault);
@@ -114,6 +114,30 @@ fn an_answer_streams_and_cancelling_closes_its_connection() {
     until_is("the number of closed connections", &1, PATIENCE, || scene.model.hang_ups());
     assert_eq!(scene.ask("watch_model_job", json!({ "job": 7 })), Value::Null);
     assert_ne!(scene.ask("get_assistant", json!({}))["tokens_used"], 0, "a cancelled request counts");
+}
+
+#[test]
+fn a_busy_provider_is_asked_again_and_the_wait_can_be_cancelled() {
+    let scene = Scene::new();
+    scene.model.will([Reply::error(529, "Overloaded"), Reply::error(429, "Slow down"), Reply::text(GOOD)]);
+    std::thread::scope(|scope| {
+        let asking = scope.spawn(|| scene.ask("suggest_text", shorten()));
+        until("the answer arrives", PATIENCE, || {
+            scene.clock.sleep_through(Duration::from_secs(4));
+            asking.is_finished().then_some(())
+        });
+        assert_eq!(asking.join().unwrap()["tokens"], TOKENS);
+    });
+    assert_eq!(scene.model.take_requests().len(), 3);
+
+    scene.model.will([Reply::Plain(429, "application/json", json!({ "retryDelay": "50s" }).to_string())]);
+    std::thread::scope(|scope| {
+        let asking = scope.spawn(|| scene.fault("suggest_text", json!({ "task": "shorten", "text": POST, "job": 7 })));
+        until("the request arrives", PATIENCE, || scene.model.take_requests().pop());
+        scene.ask("cancel_model_job", json!({ "job": 7 }));
+        assert_eq!(asking.join().unwrap(), "cancelled");
+    });
+    assert!(scene.model.take_requests().is_empty());
 }
 
 #[test]

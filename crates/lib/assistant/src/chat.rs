@@ -5,6 +5,7 @@ use std::time::Duration;
 use egress::{EventBounds, EventStream, Opened, Request};
 use serde_json::{Map, Value, json};
 
+use crate::retry::{Busy, Failure};
 use crate::servers::Kind;
 use crate::thinking::without_thinking;
 use crate::tool_calls::{ToolCall, ToolCalls, ToolDefinition, has_unparsed_call};
@@ -161,14 +162,23 @@ impl Endpoint {
         timeout: Duration,
         mut on_text: impl FnMut(&str) + Send,
     ) -> Result<Answer, Error> {
-        let options = options(self.host(), self.is_self_hosted(), model, max_tokens);
-        let mut opened = self.open(model, messages, tools, options.clone(), timeout).await?;
-        if let Opened::Answer(response) = &opened
-            && let Some(options) = self.second_try(response.status, &response.text(), options)
-        {
-            opened = self.open(model, messages, tools, options, timeout).await?;
-        }
-        let mut answer = self.answer(opened, &mut on_text).await?;
+        let mut options = options(self.host(), self.is_self_hosted(), model, max_tokens);
+        let (mut has_other_options, mut retries) = (false, 0);
+        let mut answer = loop {
+            let opened = self.open(model, messages, tools, options.clone(), timeout).await?;
+            if !has_other_options
+                && let Opened::Answer(response) = &opened
+                && let Some(other) = self.second_try(response.status, &response.text(), options.clone())
+            {
+                (options, has_other_options) = (other, true);
+                continue;
+            }
+            match self.answer(opened, &mut on_text).await {
+                Ok(answer) => break answer,
+                Err(failure) => self.wait_for_retry(failure, retries).await?,
+            }
+            retries += 1;
+        };
         if !tools.is_empty() {
             answer.tool_calls.adopt(&mut answer.text);
         }
@@ -198,21 +208,31 @@ impl Endpoint {
     }
 
     #[boxed::boxed]
-    async fn answer(&self, opened: Opened, on_text: &mut (dyn FnMut(&str) + Send)) -> Result<Answer, Error> {
+    async fn answer(&self, opened: Opened, on_text: &mut (dyn FnMut(&str) + Send)) -> Result<Answer, Failure> {
         match opened {
             Opened::Events(events) => {
-                tokio::time::timeout(TOTAL_TIMEOUT, self.read(events, on_text)).await.unwrap_or(Err(Error::Slow))
+                tokio::time::timeout(TOTAL_TIMEOUT, self.read(events, on_text)).await.map_err(|_| Error::Slow)?
             }
             Opened::Answer(response) if response.is_success() => {
-                let (whole, mut answer): (Value, _) = (response.json()?, Answer::default());
+                let (whole, mut answer): (Value, _) = (response.json().map_err(Error::from)?, Answer::default());
                 if whole.pointer("/choices/0/message").is_none() {
-                    return Err(Error::BadAnswer("the response has no message".to_owned()));
+                    let unreadable = || Error::BadAnswer("the response has no message".to_owned()).into();
+                    return Err(self.error_in(&whole, &response.text()).unwrap_or_else(unreadable));
                 }
                 answer.add(&whole);
                 Ok(answer)
             }
-            Opened::Answer(response) => Err(self.refusal(response.status, &response.text())),
+            Opened::Answer(response) => {
+                Err(Failure { error: self.refusal(response.status, &response.text()), busy: Busy::of(&response) })
+            }
         }
+    }
+
+    /// An error that came after the status 200. `text` is `chunk` as it was sent.
+    fn error_in(&self, chunk: &Value, text: &str) -> Option<Failure> {
+        let code = chunk.get("error").filter(|error| !error.is_null())?.get("code").and_then(Value::as_u64);
+        let status = code.and_then(|code| u16::try_from(code).ok()).unwrap_or(200);
+        Some(Failure { error: self.refusal(status, text), busy: Busy::of_error(status, text) })
     }
 
     #[boxed::boxed]
@@ -240,27 +260,27 @@ impl Endpoint {
         Ok(self.egress.events(self.signed(request).max_response_bytes(EVENT_MAX), bounds).await?)
     }
 
-    async fn read(&self, mut events: EventStream, mut on_text: impl FnMut(&str)) -> Result<Answer, Error> {
+    async fn read(&self, mut events: EventStream, mut on_text: impl FnMut(&str)) -> Result<Answer, Failure> {
         let mut answer = Answer::default();
         loop {
             let event = match events.next().await {
                 Ok(Some(event)) => event,
                 // only the usage is missing
                 Ok(None) | Err(_) if answer.finished => return Ok(answer),
-                Ok(None) => return Err(Error::Interrupted),
-                Err(error) => return Err(error.into()),
+                Ok(None) => return Err(Error::Interrupted.into()),
+                Err(error) => return Err(Error::from(error).into()),
             };
             if event.data.trim() == "[DONE]" {
                 return Ok(answer);
             }
             let chunk: Value = serde_json::from_str(&event.data).unwrap_or_default();
-            if chunk.get("error").is_some_and(|error| !error.is_null()) {
-                let code = chunk.pointer("/error/code").and_then(Value::as_u64);
-                return Err(self.refusal(code.and_then(|code| u16::try_from(code).ok()).unwrap_or(200), &event.data));
+            if let Some(failure) = self.error_in(&chunk, &event.data) {
+                // text has been shown and paid for, so its request isn't repeated
+                return Err(if answer.text.is_empty() { failure } else { failure.error.into() });
             }
             let before = answer.text.len();
             if !answer.add(&chunk) {
-                return Err(Error::BadAnswer("an event isn't a JSON object".to_owned()));
+                return Err(Error::BadAnswer("an event isn't a JSON object".to_owned()).into());
             }
             if answer.text.len() > ANSWER_MAX || answer.tool_calls.is_too_large() {
                 return Ok(Answer { cut_off: true, ..answer });

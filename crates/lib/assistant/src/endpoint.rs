@@ -8,6 +8,7 @@ use std::time::Duration;
 use egress::{Egress, Exception, Policy, Request, Url};
 
 use crate::Error;
+use crate::retry::Sleep;
 use crate::servers::Kind;
 
 /// Providers with an OpenAI-compatible endpoint, and their base URLs.
@@ -41,7 +42,7 @@ impl Connections {
         let port = base.port_or_known_default().ok_or(Error::BadUrl)?;
         let own = loopback(&base).into_iter().filter_map(|address| Exception::host(address, port).ok());
         let egress = self.egress(own, private_servers)?;
-        Ok(Endpoint { egress, base, key: String::new(), kind: Kind::Other })
+        Ok(Endpoint { egress, base, key: String::new(), kind: Kind::Other, sleep: None })
     }
 
     /// Asks a server on another computer what it is, once, because Ollama and its like need other options than a provider.
@@ -110,6 +111,8 @@ pub struct Endpoint {
     pub(crate) base: Url,
     key: String,
     pub(crate) kind: Kind,
+    /// Waits before a retry. Without it, nothing is retried.
+    pub(crate) sleep: Option<Sleep>,
 }
 
 impl Endpoint {

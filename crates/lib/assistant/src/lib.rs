@@ -20,6 +20,7 @@ pub mod page;
 pub mod post;
 pub mod prompt;
 pub mod rating;
+mod retry;
 pub mod servers;
 mod thinking;
 pub mod tool_calls;

@@ -147,13 +147,15 @@ impl Model {
         transcript.extend(self.tools.iter().map(|tool| format!("\n\n[offered] {}", tool.json(self.endpoint.host()))));
         let (entry, estimate) = (usage::Entry::new(engine)?, prompt::estimate_tokens(&transcript));
         let on_text = |text: &str| job.report(|progress| text.clone_into(&mut progress.text));
+        let clock = Arc::clone(&engine.ports.clock);
+        let endpoint = self.endpoint.clone().with_retries(move |pause| {
+            let clock = Arc::clone(&clock);
+            async move { clock.sleep(pause).await }
+        });
         // logged while the model works: a cancelled request counts too, and the first word doesn't wait for the disk
         let (answer, logged) = tokio::join!(
             Box::pin(job.run(async {
-                Ok(self
-                    .endpoint
-                    .chat_with_tools(&self.name, messages, &self.tools, max_tokens, self.timeout, on_text)
-                    .await)
+                Ok(endpoint.chat_with_tools(&self.name, messages, &self.tools, max_tokens, self.timeout, on_text).await)
             })),
             Box::pin(entry.log(engine, self, &transcript, estimate)),
         );

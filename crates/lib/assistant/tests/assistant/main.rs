@@ -3,5 +3,6 @@
 mod checks;
 mod clean_up;
 mod planned;
+mod retries;
 mod voice;
 mod week_plan;
