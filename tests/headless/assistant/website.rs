@@ -196,6 +196,24 @@ fn a_page_leads_to_no_other_private_server_and_to_no_page_that_robots_txt_forbid
 }
 
 #[test]
+fn an_svg_logo_is_saved_as_a_png_and_photos_that_robots_txt_bars_are_reported() {
+    let svg = "<svg viewBox='0 0 20 10'><path d='M0 0h20v10z' fill='#a33'/></svg>";
+    for logo in ["<img src=/logo.svg>", svg] {
+        let (_folder, _, _, program) = ada::start();
+        let site = Site::empty();
+        site.put("/", 200, format!("<header><a href=/>{logo}</a></header>{ABOUT}<img src=/a/1.jpg><img src=/a/2.jpg>"));
+        site.put("/logo.svg", 200, svg);
+        site.put("/robots.txt", 200, "User-agent: *\nDisallow: /a/");
+        let proposed = propose(&program, &site);
+        assert_eq!(proposed["skipped"], json!([{ "url": format!("{}a/1.jpg", site.url()), "problem": "robots" }]));
+        assert_eq!(proposed["proposal"]["colours"], json!(["#aa3333"]));
+        let persona = accept(&program, &proposed["proposal"])["persona"].take();
+        let logo = ask(&program, "get_persona_brand", json!({ "persona": persona }))["logo"].take();
+        assert_eq!(ask(&program, "get_image", json!({ "media": logo, "size": "full" }))["width"], 600);
+    }
+}
+
+#[test]
 fn a_large_site_is_read_only_in_part() {
     let (_folder, _, _, program) = ada::start();
     let site = Site::empty();

@@ -2,9 +2,9 @@
 
 use std::collections::HashSet;
 
-use crate::css;
 use crate::dom::{BODY, Dom, Node};
 use crate::words::{self, CONSENT, NEVER};
+use crate::{css, text};
 
 const BANNERS: &str = "cookie* consent* gdpr* cmplz onetrust cky cc_window borlabs";
 /// A site with only one page has these as sections.
@@ -20,7 +20,7 @@ const PANELS: &str = "tab tabs pane tabpanel tabcontent accordion* collaps* slid
 /// What a script shows when it is scrolled to.
 const ANIMATED: &str = "anim* invisible wow reveal* fade* aos scroll* appear*";
 const ROLES: &[&str] =
-    &["navigation", "dialog", "alertdialog", "search", "menu", "menubar", "tooltip", "toolbar", "timer"];
+    &["navigation", "dialog", "alertdialog", "search", "menu", "menubar", "tooltip", "toolbar", "tablist", "timer"];
 /// In letters. A larger element is content, whatever it is called: some sites wrap everything in a form.
 const SMALL: usize = 1_500;
 /// The most letters of what introduces a form.
@@ -29,6 +29,7 @@ const INVITATION_MAX: usize = 300;
 const MENU_LINK: usize = 25;
 /// The siblings on each side that are looked at.
 const SIBLINGS: usize = 30;
+const FORMS_MAX: usize = 50;
 
 /// Empties what a visitor can't see, or sees crossed out.
 pub(crate) fn hide_invisible(dom: &mut Dom) {
@@ -85,7 +86,8 @@ fn can_be_opened(dom: &Dom, at: usize, node: &Node, controlled: &HashSet<String>
 
 /// Empties what a visitor sees, but not as content.
 pub(crate) fn hide_furniture(dom: &mut Dom) {
-    let forms: HashSet<usize> = dom.named("form").filter_map(|(at, node)| around_form(dom, at, node)).collect();
+    let forms: HashSet<usize> =
+        dom.named("form").take(FORMS_MAX).filter_map(|(at, node)| around_form(dom, at, node)).collect();
     dom.hide(|dom, at, node| forms.contains(&at) || is_furniture(dom, at, node));
 }
 
@@ -136,12 +138,20 @@ fn is_furniture(dom: &Dom, at: usize, node: &Node) -> bool {
         _ if node.letters > SMALL || (is_most(dom, node) && node.letters > 200) => false,
         // Webflow's accordions are made of these
         "nav" => is_mostly_links(dom, at, node) || !dom.inside(at).any(|node| node.name == "p" || node.text.len() > 60),
+        // some accordions call themselves that
+        _ if node.get("role") == "tablist" && dom.inside(at).any(|node| node.name == "p") => false,
         _ if ROLES.contains(&node.get("role")) || node.get("rel").contains("tag") => true,
         _ if node.is_called(WIDGETS) && node.letters < 400 => !dom.inside(at).any(|node| node.name == "img"),
         _ if node.is_called("placeholder") && (1..60).contains(&node.letters) => true,
+        // what is kept from screen readers is an ornament, unless it is a title's animated copy
+        _ if node.get("aria-hidden") == "true" && (1..15).contains(&node.letters) && !node.is_inline() => {
+            !has_value() && !has_content(dom, at) && !dom.ancestors(at).any(|(_, node)| node.heading_level().is_some())
+        }
         // messages that a script fills in or shows
         _ if ["alert", "status"].contains(&node.get("role")) && node.letters < 150 => !has_value(),
         _ if node.style.get("position") == "fixed" && node.letters > 0 => !has_title() && !has_value(),
+        // an option's surcharge would pass for a price
+        "label" if dom.inside(at).any(|node| node.text.contains('+')) => true,
         "label" => node.letters <= 40 && !has_value() && !is_title(dom, at, node),
         "button" => !has_value() && !is_title(dom, at, node),
         "a" => {
@@ -163,30 +173,40 @@ pub(crate) fn is_button(node: &Node) -> bool {
 pub(crate) fn is_title(dom: &Dom, at: usize, node: &Node) -> bool {
     let is_question = || dom.text(dom.span(at), 200).trim_end_matches(|c: char| "+-−▼▾⌄ ".contains(c)).ends_with('?');
     let is_panel = |(_, node): (usize, &Node)| node.is_called("accordion* faq* question");
+    let is_switch = node.previous.is_some_and(|at| ["checkbox", "radio"].contains(&dom.node(at).get("type")));
     let opens = node.has("aria-expanded") && !node.has("aria-haspopup") && node.letters > 8;
     node.letters > 0
         && node.get("role") != "tab"
         && (opens
             || dom.upwards(at).take(2).any(is_panel)
             || dom.ancestors(at).take(2).any(|(_, node)| node.heading_level().is_some())
-            || (node.is(&["button", "label"]) && is_question()))
+            || ((node.name == "button" || is_switch) && is_question()))
 }
 
 /// The page's own footer, not that of a card or a quotation.
 pub(crate) fn is_footer(dom: &Dom, at: usize, node: &Node) -> bool {
-    let is_named = node.is_called("footer colophon") && !is_most(dom, node);
-    let is_marked = node.name == "footer" || node.get("role") == "contentinfo";
-    let is_card = |(at, node): (usize, &Node)| {
-        at > BODY && (node.is(&["blockquote", "figure", "article", "li"]) || node.is_called("card testimonial*"))
+    let is_footer = match node.letters_after {
+        0..SMALL if node.name == "footer" || node.get("role") == "contentinfo" => true,
+        0..INVITATION_MAX => !is_most(dom, node) && node.is_called("footer colophon"),
+        _ => false,
     };
-    (is_marked || is_named) && at > BODY && !dom.upwards(at).take(4).any(is_card)
+    let is_card = |(at, node): (usize, &Node)| {
+        at > BODY && (node.is(&["blockquote", "figure", "article", "li"]) || node.is_called("card item testimonial*"))
+    };
+    is_footer && at > BODY && !dom.upwards(at).take(4).any(is_card)
 }
 
-/// Whether a node is in the footer, a sidebar or somebody else's words.
-pub(crate) fn is_in_margin(dom: &Dom, at: usize) -> bool {
-    dom.ancestors(at).any(|(at, node)| {
-        node.name == "aside" || is_footer(dom, at, node) || crate::text::is_marked_as_quote(dom, at, node)
-    })
+/// For each node, whether it is in the footer, a sidebar or somebody else's words.
+pub(crate) fn margins(dom: &Dom) -> Vec<bool> {
+    let mut end = 0;
+    let is_in_margin = |(at, node): (usize, &Node)| {
+        let is_element = at >= end && !node.name.is_empty();
+        if is_element && (node.name == "aside" || is_footer(dom, at, node) || text::is_marked_as_quote(dom, at, node)) {
+            end = node.end;
+        }
+        at < end
+    };
+    dom.all().map(is_in_margin).collect()
 }
 
 fn is_small_print(dom: &Dom, at: usize) -> bool {

@@ -13,6 +13,8 @@ pub type Rgb = [u8; 3];
 const COLOURS_MAX: usize = 3;
 /// The most used colours that are compared with each other.
 const CANDIDATES_MAX: usize = 40;
+/// The score of a logo's only colour if the page doesn't use it: more than that of links alone.
+const LOGO: f32 = 8.0;
 /// Style sheets of frameworks and widgets.
 const LIBRARIES: &str = "bootstrap awesome font icon animate aos swiper slick owl lightbox fancybox magnific normalize \
     reset jquery leaflet cookie print wp-includes /plugins/ /vendor/";
@@ -42,7 +44,8 @@ enum Use {
 impl Use {
     fn weight(self) -> f32 {
         match self {
-            Self::Button | Self::Bar => 5.0,
+            Self::Bar => 6.0,
+            Self::Button => 5.0,
             Self::Area | Self::Heading => 3.0,
             Self::Link => 1.5,
             Self::Detail | Self::Primary => 1.0,
@@ -153,10 +156,10 @@ fn choose(pages: &[Page], declared: &[&str], logo: &[(Rgb, f32)]) -> Vec<String>
     let declared =
         declared.iter().filter_map(|value| parse(value)).find(|colour| is_colourful(*colour) && !is_borrowed(*colour));
     // a colour counts for more if the logo or the browser's bar has it too, and for something if only they have it
-    for (colour, share) in logo.iter().copied().chain(declared.map(|colour| (colour, 0.4))) {
+    for (colour, share) in logo.iter().copied().chain(declared.map(|colour| (colour, 0.3))) {
         match scores.iter_mut().find(|(known, _)| is_shade(*known, colour)) {
             Some((_, score)) => *score += share * (*score + top * 0.5),
-            None => scores.push((colour, share * top * 0.6)),
+            None => scores.push((colour, share * strength(colour) * (top * 0.6).max(LOGO))),
         }
     }
     scores.sort_by(|one, other| other.1.total_cmp(&one.1));
@@ -178,6 +181,8 @@ fn scores(pages: &[Page]) -> Vec<(Rgb, f32)> {
         let score = scores.entry(colour).or_default();
         // the other uses came first
         *score *= if purpose == Use::Primary { 1.5 } else { 1.0 };
+        // a long list of links doesn't colour a page
+        let count = if purpose >= Use::Link { count.min(9.0) } else { count };
         *score += purpose.weight() * count.sqrt() * strength(colour);
     }
     let mut ranked: Vec<(Rgb, f32)> = scores.into_iter().collect();
@@ -194,7 +199,7 @@ fn scores(pages: &[Page]) -> Vec<(Rgb, f32)> {
 
 /// A slate grey or a pastel is more often a text's or a background's colour than the brand's.
 fn strength([red, green, blue]: Rgb) -> f32 {
-    (f32::from(red.max(green).max(blue) - red.min(green).min(blue)) / 80.0).min(1.0)
+    (f32::from(red.max(green).max(blue) - red.min(green).min(blue)) / 70.0).min(1.0)
 }
 
 fn hex([red, green, blue]: Rgb) -> String {

@@ -46,6 +46,8 @@ pub(crate) struct Node {
     pub end: usize,
     /// Characters of the visible text in it, without white space.
     pub letters: usize,
+    /// Those of the page that come after it.
+    pub letters_after: usize,
     /// It is in a script or the like, or was [hidden](Dom::hide).
     pub unseen: bool,
 }
@@ -221,6 +223,11 @@ impl Dom {
         for at in (0..self.nodes.len()).rev() {
             let Node { letters, parent, .. } = *self.node(at);
             parent.and_then(|parent| self.nodes.get_mut(parent)).into_iter().for_each(|node| node.letters += letters);
+        }
+        let mut left = self.node(0).letters;
+        for node in &mut self.nodes {
+            node.letters_after = left.saturating_sub(node.letters);
+            left = if node.name.is_empty() { node.letters_after } else { left };
         }
     }
 

@@ -9,7 +9,7 @@ use crate::dom::{BODY, Dom, Node};
 use crate::links::{self, resolve};
 use crate::text::{self, Line};
 use crate::words::{self, DECORATION, NO_DESCRIPTION};
-use crate::{Page, clutter, css, topics};
+use crate::{Page, css, topics};
 
 const IMAGES_MAX: usize = 60;
 /// The width that is asked for where a page offers several.
@@ -88,7 +88,7 @@ fn is_jpeg_or_webp(url: &Url) -> bool {
     ["jpg", "jpeg", "webp"].contains(&links::extension(url).as_str())
 }
 
-pub(crate) fn read(dom: &Dom, lines: &[Line], base: &Url, page: &Url) -> Vec<Image> {
+pub(crate) fn read(dom: &Dom, lines: &[Line], margins: &[bool], base: &Url, page: &Url) -> Vec<Image> {
     let is_shown =
         |node: &Node| !node.unseen || (node.name == "video" && !node.parent.is_some_and(|at| dom.node(at).unseen));
     let found = dom.elements().filter(|(_, node)| is_shown(node)).filter_map(|(at, node)| {
@@ -106,7 +106,7 @@ pub(crate) fn read(dom: &Dom, lines: &[Line], base: &Url, page: &Url) -> Vec<Ima
     let mut found: Vec<(usize, Url)> = found.collect();
     found.dedup_by(|next, first| next.1 == first.1 && next.0 - first.0 < 10);
     let places: Vec<usize> = found.iter().map(|(at, _)| *at).collect();
-    let own = found.into_iter().filter(|(at, _)| !clutter::is_in_margin(dom, *at)).take(IMAGES_MAX);
+    let own = found.into_iter().filter(|(at, _)| margins.get(*at) == Some(&false)).take(IMAGES_MAX);
     let image = |(at, url): (usize, Url)| {
         let own = own_lines(dom, lines, &places, at);
         let title = own.iter().find(|line| line.is_heading());

@@ -1,6 +1,6 @@
 //! Everything that is read from one page.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use serde_json::Value;
@@ -93,10 +93,10 @@ impl Page {
         clutter::hide_invisible(&mut dom);
         let (logos, names, palette) = (logo::read(&dom, &base), name::Clues::read(&dom, &base), Palette::read(&dom));
         clutter::hide_furniture(&mut dom);
-        let lines = text::read(&dom);
+        let (lines, margins) = (text::read(&dom), clutter::margins(&dom));
         let sections = text::sections(&dom, &lines);
         let text = text::joined(&sections);
-        let mut photos = images::read(&dom, &lines, &base, url);
+        let mut photos = images::read(&dom, &lines, &margins, &base, url);
         let shared = resolve(&meta(&dom, &["og:image"]), Some(&base)).filter(|url| !images::is_decoration(url, ""));
         photos.extend(shared.map(|image| Image { alt: meta(&dom, &["og:image:alt"]), ..Image::bare(image, url) }));
         let refresh = meta(&dom, &["refresh"]);
@@ -118,7 +118,7 @@ impl Page {
             site_name: meta(&dom, &["og:site_name", "application-name"]),
             description: meta(&dom, &["description", "og:description"]),
             first_heading: dom.named("h1").next().map(|(at, _)| dom.text(dom.span(at), 100)).unwrap_or_default(),
-            headings: topics::headings(&dom),
+            headings: topics::headings(&dom, &margins),
             html,
             all_style_sheets,
             sections,
@@ -166,13 +166,13 @@ fn apply_styles(dom: &mut Dom, base: &Url, loaded: &HashMap<&Url, Sheet>) -> Vec
             own.extend(resolve(node.get("href"), Some(base)).map(Sheet::importing));
         }
     }
-    let (mut sheets, mut linked) = (Vec::new(), Vec::new());
+    let (mut sheets, mut linked, mut used) = (Vec::new(), Vec::new(), HashSet::new());
     for sheet in &own {
         for url in &sheet.imports {
             if linked.len() < STYLE_SHEETS_MAX && !linked.contains(url) {
                 linked.push(url.clone());
                 let imports = loaded.get(url).into_iter().flat_map(|sheet| &sheet.imports).take(STYLE_SHEETS_MAX);
-                sheets.extend(imports.chain([url]).filter_map(|url| loaded.get(url)));
+                sheets.extend(imports.chain([url]).filter(|url| used.insert(*url)).filter_map(|url| loaded.get(url)));
             }
         }
         sheets.push(sheet);

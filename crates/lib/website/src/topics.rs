@@ -1,9 +1,9 @@
 //! What a business can post about, from the headings of its pages.
 
+use crate::Page;
 use crate::dom::Dom;
 use crate::links::{self, Subject};
 use crate::words::{self, FILLER, GENERIC, HOME, NEVER};
-use crate::{Page, clutter};
 
 const TOPICS_MAX: usize = 12;
 const HEADINGS_MAX: usize = 200;
@@ -19,7 +19,7 @@ pub(crate) struct Heading {
     text: String,
 }
 
-pub(crate) fn headings(dom: &Dom) -> Vec<Heading> {
+pub(crate) fn headings(dom: &Dom, margins: &[bool]) -> Vec<Heading> {
     let all =
         dom.all().filter(|(_, node)| !node.unseen).filter_map(|(at, node)| Some((at, node.end, node.heading_level()?)));
     let all: Vec<(usize, usize, u8)> = all.take(HEADINGS_MAX).collect();
@@ -28,7 +28,7 @@ pub(crate) fn headings(dom: &Dom) -> Vec<Heading> {
         let next =
             all.iter().skip(place + 1).find(|(_, _, other)| *other <= level).map_or(usize::MAX, |(next, ..)| *next);
         let has_substance = dom.text(end..next, SECTION_MIN * 2).chars().count() >= SECTION_MIN;
-        if has_substance && !clutter::is_in_margin(dom, at) {
+        if has_substance && margins.get(at) == Some(&false) {
             headings.push(Heading { level, text: dom.text(at..end, 100) });
         }
     }

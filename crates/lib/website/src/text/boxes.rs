@@ -1,6 +1,6 @@
 //! Makes each box read on its own: its heading first, and a label on one line with its value.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use super::sections::scopes;
 use super::{Kind, Line, UNMARKED, boxes, live, within};
@@ -27,10 +27,12 @@ pub(super) fn find_headings(dom: &Dom, lines: &mut [Line]) {
             join(dom, label, value);
         }
     }
-    let mut counts: HashMap<&str, usize> = HashMap::new();
-    lines.iter().for_each(|line| *counts.entry(&line.text).or_default() += 1);
+    let mut followers: HashMap<&str, HashSet<&str>> = HashMap::new();
+    for (line, next) in lines.iter().zip(lines.iter().skip(1)) {
+        followers.entry(&line.text).or_default().insert(&next.text);
+    }
     // what many boxes start with is a badge, such as "New"
-    let kind = |line: &Line, next: &Line| match counts.get(line.text.as_str()) {
+    let kind = |line: &Line, next: &Line| match followers.get(line.text.as_str()).map(HashSet::len) {
         Some(3..) if next.kind == Kind::Row || next.is_label() => Kind::Gone,
         Some(3..) => Kind::Text,
         _ => Kind::Heading(UNMARKED),
@@ -53,8 +55,8 @@ pub(super) fn find_subtitles(dom: &Dom, lines: &mut [Line]) {
         let (Some(title), Some(subtitle)) = (lines.get(place), lines.get(second)) else { continue };
         let below = lines.get(second + 1).filter(|_| second_end > second + 1);
         let shares_box = below.is_none_or(|below| {
-            let around = dom.ancestors(subtitle.at).find(|(_, node)| node.end > below.at);
-            around.is_some_and(|(at, _)| at > BODY && at < title.at) && title.kind != Kind::Heading(1)
+            let around = dom.upwards(subtitle.at).find(|(_, node)| node.end > below.at);
+            around.is_some_and(|(at, _)| at > BODY && at <= title.at) && title.kind != Kind::Heading(1)
         });
         if is_only && shares_box {
             lines.get_mut(second).into_iter().for_each(|line| line.kind = Kind::Text);
@@ -75,6 +77,11 @@ fn join(dom: &Dom, first: &mut Line, second: &mut Line) {
         (false, true) if is_currency(first) => (format!("{}{}", first.text, second.text), Kind::Text),
         (true, false) if is_currency(second) => (format!("{} {}", first.text, second.text), Kind::Text),
         (false, true) if first.is_label() && !is_ornament(second) => {
+            (format!("{} | {}", first.text.trim_end_matches(':'), second.text), Kind::Row)
+        }
+        (false, false)
+            if first.text.ends_with(':') && first.is_label() && second.is_label() && second.text.len() <= 30 =>
+        {
             (format!("{} | {}", first.text.trim_end_matches(':'), second.text), Kind::Row)
         }
         // a script counts up from zero
@@ -129,7 +136,7 @@ fn is_unmarked_heading(dom: &Dom, lines: &[Line], place: usize) -> bool {
 }
 
 /// Whether a box, or a wrapper that holds nothing else, has a neighbour of its kind.
-fn has_twin(dom: &Dom, at: usize) -> bool {
+pub(super) fn has_twin(dom: &Dom, at: usize) -> bool {
     let letters = dom.node(at).letters;
     dom.upwards(at).take_while(|(_, node)| node.letters == letters).any(|(_, node)| {
         let next =
@@ -144,7 +151,7 @@ fn has_twin(dom: &Dom, at: usize) -> bool {
 /// What a box shows above its heading would seem to belong to the box before. An ornament goes, and the rest moves down.
 pub(super) fn arrange(dom: &Dom, lines: &mut [Line]) {
     for (at, range) in boxes(dom, lines) {
-        let first = lines.get_mut(range).unwrap_or_default().iter_mut().take(4 * ABOVE_MAX);
+        let first = lines.get_mut(range.clone()).unwrap_or_default().iter_mut().take(4 * ABOVE_MAX);
         let mut first: Vec<&mut Line> = first.filter(|line| line.kind != Kind::Gone).take(ABOVE_MAX + 1).collect();
         let Some(place) = first.iter().position(|line| line.is_heading()).filter(|place| *place > 0) else { continue };
         first.truncate(place + 1);
@@ -155,7 +162,10 @@ pub(super) fn arrange(dom: &Dom, lines: &mut [Line]) {
                 .take_while(|(_, node)| node.end <= heading.at)
                 .any(|(_, node)| node.is(&["header", "section"]))
         };
-        if at <= BODY || !above.iter().all(|line| line.is_short()) || above.iter().any(is_apart) {
+        if at <= BODY
+            || !above.iter().all(|line| line.is_short() && !line.text.ends_with('.'))
+            || above.iter().any(is_apart)
+        {
             continue;
         }
         let is_section = matches!(heading.kind, Kind::Heading(1 | 2));
@@ -167,7 +177,14 @@ pub(super) fn arrange(dom: &Dom, lines: &mut [Line]) {
         }
         for line in above {
             std::mem::swap(*line, *heading);
-            std::mem::swap(&mut line.at, &mut heading.at);
         }
+        // they are no longer where their elements are
+        let last = first.iter().map(|line| line.at).max().unwrap_or(at);
+        lines
+            .iter_mut()
+            .skip(range.start)
+            .take_while(|line| line.at <= last)
+            .take(4 * ABOVE_MAX)
+            .for_each(|line| line.at = at);
     }
 }

@@ -1,8 +1,9 @@
 //! Breaks the visible text into lines where a browser would.
 
 use std::borrow::Cow;
+use std::collections::HashMap;
 
-use super::{Kind, Line, UNMARKED};
+use super::{Kind, Line, SHORT, UNMARKED};
 use crate::dom::{BODY, Dom, Node};
 use crate::{clutter, css};
 
@@ -17,6 +18,8 @@ struct Around {
     heading: Option<u8>,
     is_link: bool,
     stands_out: bool,
+    /// Its line breaks are only for the looks.
+    is_title: bool,
 }
 
 /// What lies between two texts of a line.
@@ -36,10 +39,14 @@ struct Reader<'a> {
     lines: Vec<Line>,
     current: Option<Line>,
     gap: Gap,
+    /// The labels of tabs, by their ids.
+    tabs: HashMap<&'a str, usize>,
 }
 
 pub(super) fn read(dom: &Dom) -> Vec<Line> {
-    let mut reader = Reader { dom, lines: Vec::new(), current: None, gap: Gap::None };
+    let tabs = dom.elements().filter(|(_, node)| node.get("role") == "tab" && node.has("id"));
+    let tabs = tabs.map(|(at, node)| (node.get("id"), at)).collect();
+    let mut reader = Reader { dom, lines: Vec::new(), current: None, gap: Gap::None, tabs };
     reader.children(BODY, Around::default());
     reader.end_line();
     reader.lines
@@ -104,6 +111,12 @@ impl Reader<'_> {
         if node.name == "table" && self.table(at) {
             return;
         }
+        // "Lunch" and "Dinner" may have the same dishes at other prices
+        if let Some(tab) = self.tabs.remove(node.get("aria-labelledby")).filter(|_| self.current.is_none()) {
+            let label: String = self.dom.inside(tab).take(30).map(|node| node.text.as_str()).collect();
+            let (text, kind) = (feeds::one_line(&label, SHORT), Kind::Heading(UNMARKED));
+            self.lines.push(Line { at, text, kind, is_link: false, stands_out: false });
+        }
         let is_title = node.name == "summary"
             || node.get("role") == "heading"
             || (clutter::is_button(node) && clutter::is_title(self.dom, at, node));
@@ -113,13 +126,16 @@ impl Reader<'_> {
         let target = node.get("href");
         let is_contact = ["tel:", "mailto:", "email-protection"].iter().any(|part| target.contains(part));
         around.is_link |= node.name == "button" || (node.name == "a" && node.has("href") && !is_contact);
+        let is_called_title = node.letters <= 100 && node.is_called("title heading headline name question");
         let weight = node.style.get("font-weight");
         around.stands_out |= node.letters <= 100
             && (node.name == "dt"
                 || weight.starts_with("bold")
                 || weight.parse().is_ok_and(|weight: u16| weight >= 600)
                 || css::pixels(node.style.get("font-size")).is_some_and(|size| size >= LARGE)
-                || node.is_called("title heading headline name question"));
+                || is_called_title);
+        around.is_title |=
+            is_called_title && node.letters <= 60 && self.dom.children(at).any(|(_, node)| node.name == "br");
         self.children(at, around);
     }
 
@@ -148,16 +164,32 @@ impl Reader<'_> {
         }
         // a break in the middle of a sentence is only for the looks
         let wraps = |line: &Line| {
-            let before = line.text.trim_end();
-            let is_open = before.len() > 30 && before.ends_with(|c: char| c.is_alphabetic() || c == ',');
-            is_open && text.trim_start().starts_with(char::is_lowercase) && !text.contains(['@', '/'])
+            let before = tail(&line.text).trim_end();
+            let is_open = line.text.len() > 30 && before.ends_with(|c: char| c.is_alphabetic() || c == ',');
+            is_open && starts_in_lower_case(&text)
         };
-        if self.gap == Gap::Break && around.heading.is_none() && !self.current.as_ref().is_some_and(wraps) {
+        if self.gap == Gap::Break
+            && around.heading.is_none()
+            && !around.is_title
+            && !self.current.as_ref().is_some_and(wraps)
+        {
             self.end_line();
+        }
+        // so is a part of a sentence that has a line of its own
+        if self.current.is_none() && self.gap != Gap::Break && around.heading.is_none() && starts_in_lower_case(&text) {
+            let (block, _) =
+                self.dom.ancestors(at).find(|(_, node)| !node.is_inline()).unwrap_or((at, self.dom.node(at)));
+            let is_open = |line: &mut Line| {
+                line.at > block
+                    && line.kind == Kind::Text
+                    && line.text.ends_with(char::is_alphabetic)
+                    && line.is_short()
+            };
+            (self.current, self.gap) = (self.lines.pop_if(is_open), Gap::Space);
         }
         let kind = around.heading.map_or(Kind::Text, Kind::Heading);
         let line = self.current.get_or_insert(Line { at, text: String::new(), kind, is_link: true, stands_out: true });
-        let between = between(&line.text, std::mem::take(&mut self.gap), &text);
+        let between = between(tail(&line.text), std::mem::take(&mut self.gap), &text);
         line.text.extend([between, &text]);
         if text.contains(char::is_alphanumeric) {
             line.is_link &= around.is_link;
@@ -170,6 +202,15 @@ impl Reader<'_> {
             self.lines.push(Line { text: feeds::one_line(&line.text, usize::MAX), ..line });
         }
     }
+}
+
+/// An email address or a URL doesn't count.
+fn starts_in_lower_case(text: &str) -> bool {
+    text.trim_start().starts_with(char::is_lowercase) && !text.contains(['@', '/']) && !text.contains("www.")
+}
+
+fn tail(text: &str) -> &str {
+    text.get(text.floor_char_boundary(text.len().saturating_sub(100))..).unwrap_or_default()
 }
 
 /// A margin that we don't see often parts a label from its value. But editors also split words into elements.

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use super::boxes::has_twin;
 use super::sections::scopes;
 use super::{Kind, Line, boxes, live, within};
 use crate::dom::{BODY, Dom, Node};
@@ -39,7 +40,7 @@ pub(super) fn join(dom: &Dom, lines: &mut [Line]) {
         let above = lines.get(range.start.saturating_sub(2)..range.start).unwrap_or_default();
         let is_slogan = above.iter().any(|line| line.kind == Kind::Heading(1));
         let mut own = live(lines, range);
-        let has_stars = own.len() <= 6 && at > BODY && own.iter().any(|line| is_stars(line));
+        let has_stars = own.len() <= 6 && own.iter().any(|line| is_stars(line)) && has_twin(dom, at);
         let is_quoted =
             own.len() <= 4 && own.iter().any(|line| is_in_marks(line)) && !own.iter().any(|line| line.is_heading());
         let is_signed = is_quoted && !is_slogan && own.iter().all(|line| is_in_marks(line) || is_name(line));

@@ -38,7 +38,7 @@ pub(super) fn scopes(dom: &Dom, lines: &[Line]) -> Vec<(usize, usize)> {
         let rival = next_of_rank.get(usize::from(level)).copied().unwrap_or(place);
         next_of_rank.iter_mut().skip(usize::from(level)).for_each(|next| *next = place);
         let mut end = place + 1;
-        for (at, node) in dom.ancestors(lines.get(place).map_or(0, |line| line.at)) {
+        for (at, node) in dom.upwards(lines.get(place).map_or(0, |line| line.at)) {
             let own = within(lines, dom.span(at));
             let above = lines.get(own.start..place).unwrap_or_default();
             let starts_it = above.len() <= 3 && above.iter().all(|line| line.is_short() && !line.is_heading());
@@ -68,8 +68,8 @@ pub(crate) fn sections(dom: &Dom, lines: &[Line]) -> Vec<Section> {
         dom.elements().filter(|(at, node)| clutter::is_footer(dom, *at, node)).map(|(at, _)| at).collect();
     // text that isn't in a heading's box still ends with its part of the page
     let part = |line: &Line| {
-        let is_footer = dom.ancestors(line.at).any(|(at, _)| footers.contains(&at));
-        (is_footer, dom.ancestors(line.at).find(|(_, node)| node.is(&["section", "article"])).map(|(at, _)| at))
+        let is_footer = dom.upwards(line.at).any(|(at, _)| footers.contains(&at));
+        (is_footer, dom.upwards(line.at).find(|(_, node)| node.is(&["section", "article"])).map(|(at, _)| at))
     };
     let (mut found, mut end, mut last_part) = (Vec::<(bool, Section)>::new(), 0, None);
     for (place, line) in lines.iter().enumerate() {
@@ -130,7 +130,7 @@ fn is_sentence(line: &str) -> bool {
 /// Whether a heading with no lines had only links, a form or the like. One in a list or beside a photo names something.
 fn has_lost_its_content(dom: &Dom, heading: &Line, next: Option<&Line>) -> bool {
     let end = next.map_or(dom.len(), |next| next.at);
-    let Some((at, around)) = dom.ancestors(heading.at).take_while(|(_, node)| node.end <= end).last() else {
+    let Some((at, around)) = dom.upwards(heading.at).take_while(|(_, node)| node.end <= end).last() else {
         return false;
     };
     let is_section = matches!(heading.kind, Kind::Heading(2));
@@ -139,7 +139,10 @@ fn has_lost_its_content(dom: &Dom, heading: &Line, next: Option<&Line>) -> bool 
         "" => !node.text.trim().is_empty(),
         _ => node.is(&["form", "iframe", "img"]),
     };
-    let below = dom.ancestors(heading.at).find(|(_, node)| !node.is_inline()).map_or(end, |(_, node)| node.end);
+    let below = dom
+        .upwards(heading.at)
+        .find(|(_, node)| !node.name.is_empty() && !node.is_inline())
+        .map_or(end, |(_, node)| node.end);
     let is_script = |(_, node): &(usize, &Node)| node.parent.is_some_and(|at| dom.node(at).is(&["script", "style"]));
     !is_item
         && heading.kind != Kind::Heading(1)

@@ -35,7 +35,13 @@ pub(super) fn lines(dom: &Dom, lines: &mut [Line]) {
             && !has_value(&line.text)
             && (words::has(&spaced, CONTROLS) || points_at_link(dom, line));
         let is_empty = !line.text.contains(|c: char| c.is_alphanumeric() || "€$£★⭐".contains(c));
-        if is_empty || is_credit || is_control || is_notice(&line.text) || spaced.contains(" lorem ipsum ") {
+        if is_empty
+            || is_unset(&line.text)
+            || is_credit
+            || is_control
+            || is_notice(&line.text)
+            || spaced.contains(" lorem ipsum ")
+        {
             line.kind = Kind::Gone;
         }
     }
@@ -43,6 +49,13 @@ pub(super) fn lines(dom: &Dom, lines: &mut [Line]) {
         let tags = within(lines, dom.span(at));
         lines.get_mut(tags).into_iter().flatten().for_each(|line| line.kind = Kind::Gone);
     }
+}
+
+/// An amount that a script fills in, such as an empty basket's total.
+fn is_unset(text: &str) -> bool {
+    text.len() < 30
+        && ["0.00", "0,00"].iter().any(|zero| text.contains(zero))
+        && !text.contains(|c| ('1'..='9').contains(&c))
 }
 
 /// As in `Get the form here`.

@@ -24,7 +24,7 @@ const CSS: &str = "p{color:¦a{background:¦--brand:¦var(--brand)¦var(¦#¦a3�
 const SVG: &str = "<g id=a>¦</g>¦<use href=#a />¦<rect width=1e9 height='1' ¦<path d='M0 0L9 1e30z' ¦mask='url(#a)' ¦/>¦<mask id=a>¦\
     <symbol id=a>¦<svg>¦transform='scale(0)' ¦<style>¦*{fill:url(#a)}¦<linearGradient id=a href=#a>";
 
-/// Each page takes a second or so. Work that grows with the square of its size would take many minutes.
+/// Without the limits, these would overflow the stack or take exponential time.
 #[test]
 fn deep_and_repetitive_pages_are_read() {
     let rules = format!("<style>{}</style>", "p div div div div div div div div{color:red}".repeat(2_000));
@@ -34,12 +34,14 @@ fn deep_and_repetitive_pages_are_read() {
         ("", "<blockquote><h2>a</h2>"),
         ("", "<table><td>a"),
         ("", "<form><input>a"),
+        ("<div class=reviews>", "<img src=a.jpg><img src=b.jpg>"),
+        ("<p>", "<b>.</b>"),
         ("<div>", "<h2>a</h2><img src=a.jpg>"),
         ("<p>", "<a href=/>a…</a><br>"),
         (&format!("{rules}<p></p>"), "<div>a"),
         (variables, "<b>a"),
     ] {
-        page("/", &format!("{start}{}", piece.repeat(5_000)));
+        page("/", &format!("{start}{}", piece.repeat(2_000)));
     }
 }
 

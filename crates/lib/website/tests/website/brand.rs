@@ -43,6 +43,13 @@ fn the_logos_colour_decides_between_two() {
 }
 
 #[test]
+fn the_logos_colour_comes_before_that_of_many_links() {
+    let pages = [page("/", &format!("<style>a{{color:#33a}}</style>{}", "<p><a href=/rye>Rye</a>".repeat(50)))];
+    let logo = drawn(&square("<circle cx='5' cy='5' r='4' fill='#a33'/>"));
+    assert_eq!(colours::of_site(&pages, &Manifest::default(), logo.as_ref()), ["#aa3333", "#3333aa"]);
+}
+
+#[test]
 #[expect(deprecated, reason = "it was released")]
 fn colours_are_still_found_in_style_sheets_alone() {
     let brand = |css: &str| colours::brand(&["#ffffff"], [css].into_iter(), None);

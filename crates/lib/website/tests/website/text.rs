@@ -26,6 +26,7 @@ fn what_is_hidden_or_is_furniture_is_left_out() {
         "<section><h2>Pages</h2><p><a href=/tours>Mill tours</a></p></section>",
         "<footer><p>Theme by Acorn Studio</p><p>Fine flour for all</p><p>© 2027 The Mill</p></footer>",
         "<div><span>0</span><p>Sacks sold</p></div>",
+        "<div><p>Total: £0.00</p><label><input type=checkbox> Gift wrap (+£2)</label></div>",
     ] {
         assert_eq!(text(&format!("<section>{RYE}</section>{html}")), RYE_TEXT, "{html}");
     }
@@ -56,6 +57,11 @@ fn a_line_reads_as_it_is_shown() {
         ("<p>The wheel in winter (click to enlarge).", "The wheel in winter."),
         ("<p><span>Wel</span><span>come</span> in.", "Welcome in."),
         ("<p><span>Mondays</span><span>9–17</span>", "Mondays 9–17"),
+        (
+            "<p><span class=block>Slow</span><span class=block>milling</span> keeps it cool.",
+            "Slow milling keeps it cool.",
+        ),
+        ("<div><p>We bake too.</p><div><h2>Rye</h2><p>Dark.</p></div></div>", "We bake too.\n# Rye\nDark."),
         ("<p>Rye 4<sup>50</sup>", "Rye 4.50"),
         ("<p>Write to <a data-cfemail=107150723e73>[email&#160;protected]</a>.", "Write to a@b.c."),
         ("<p>We deliver. Write to <a data-cfemail=00>[email&#160;protected]</a> today.", "We deliver."),
@@ -77,6 +83,12 @@ fn a_box_keeps_its_heading_text_and_price_and_then_ends() {
         format!("<div class=card><b>£{price}</b><div class=card-title>{name}</div><p>A sack of it.</p></div>")
     };
     assert_eq!(text(&(card(40, "Rye") + &card(50, "Oats"))), "# Rye\n£40\nA sack of it.\n# Oats\n£50\nA sack of it.");
+    let tabs = "<ul role=tablist><li role=tab id=a>Lunch</ul><div role=tabpanel aria-labelledby=a><p>Soup £4</div>";
+    assert_eq!(text(tabs), "# Lunch\nSoup £4");
+    let footed = format!("<div><h3>Oats</h3><div class=product-footer>£4</div></div>{}", RYE.repeat(20));
+    assert!(text(&footed).starts_with("# Oats\n£4\n"));
+    let titled = "<section><ul><li>Home<li>Flour</ul><h2>Rye</h2></section><section><p>We mill it between two stones.";
+    assert_eq!(text(titled), RYE_TEXT);
     let nested = "<div><div><h3>Rye</h3><span>£4</span></div><p>Dark.</p></div><div><h3>Oats</h3><p>Mild.</p></div>";
     assert_eq!(text(nested), "# Rye\n£4\nDark.\n# Oats\nMild.");
 }
