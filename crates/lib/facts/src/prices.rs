@@ -60,7 +60,15 @@ fn find(tokens: &[&str]) -> Vec<(Range<usize>, Form)> {
     let token = |at: usize| tokens.get(at).copied().unwrap_or_default();
     let is = |at: usize, class| words(token(at)).first().is_some_and(|word| word.is(class));
     let mut found: Vec<(Range<usize>, Form)> = Vec::new();
-    for (at, form) in tokens.iter().enumerate().filter_map(|(at, token)| Some((at, form(token)?))) {
+    // only its currency tells that "1,200" is a price
+    let is_grouped = |at: usize| {
+        let mut groups = token(at).trim_end_matches(['.', ',']).split([',', '.', '\'']);
+        groups.clone().all(|group| (1..=3).contains(&group.len()) && group.bytes().all(|byte| byte.is_ascii_digit()))
+            && groups.nth(1).is_some()
+            && (is_currency(token(at.wrapping_sub(1))) || is_currency(token(at + 1)))
+    };
+    let form_at = |at: usize| form(token(at)).or_else(|| is_grouped(at).then_some(Form::Bare));
+    for (at, form) in (0..tokens.len()).filter_map(|at| Some((at, form_at(at)?))) {
         let free = found.last().map_or(0, |(last, _)| last.end);
         let leads = form < Form::Currency && at > free && is_currency(token(at - 1)) && token(at - 1) != "Fr";
         let trails = form < Form::Currency && !leads && is_currency(token(at + 1));

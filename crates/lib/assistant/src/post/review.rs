@@ -8,6 +8,7 @@ use super::Assignment;
 use crate::check::{Judged, judge};
 use crate::links::split_tail;
 use crate::voice::is_emoji;
+use crate::week_plan::quotation;
 use crate::words::{cut, is_near_copy, stems, words};
 use crate::{Target, answer};
 
@@ -31,6 +32,7 @@ impl Assignment<'_> {
         let mut problems = self.problems(text);
         problems.extend(self.over_limits(split_tail(text).0));
         problems.extend(self.lost_date(text));
+        problems.extend(self.misquotation(text));
         problems.extend((problems.is_empty() && self.is_unrelated(text)).then_some(Problem::OffTopic));
         let repeated = others.iter().find(|other| is_near_copy(split_tail(text).0, split_tail(other).0));
         problems.extend(repeated.map(|other| Problem::TooSimilar { to: cut(other, 50) }));
@@ -94,6 +96,14 @@ impl Assignment<'_> {
             (self.brief.detect_language)(&material).is_some_and(|found| Some(found) != self.brief.language);
         let source = stems(&material);
         !is_foreign && !source.is_empty() && source.is_disjoint(&stems(text))
+    }
+
+    /// Somebody else's words stay theirs.
+    fn misquotation(&self, text: &str) -> Option<Problem> {
+        let source = &self.brief.source.text;
+        let (words, author) = quotation(source)?;
+        (!text.contains(words) || !text.contains(author))
+            .then(|| Problem::Changed { from: cut(source, 50), to: cut(text, 50) })
     }
 
     /// An event's post is useless without its day.

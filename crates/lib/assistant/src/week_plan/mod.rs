@@ -22,6 +22,7 @@ pub use passages::{Excerpt, topics_of};
 pub use pictures::{Photo, Photos, card};
 pub(crate) use prose::is_generic;
 pub use shape::format_of;
+pub(crate) use shape::quotation;
 
 type Keywords = BTreeSet<String>;
 

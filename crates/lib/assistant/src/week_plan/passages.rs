@@ -33,6 +33,13 @@ pub struct Excerpt<'a> {
     pub is_hours: bool,
 }
 
+impl Excerpt<'_> {
+    /// Whether its fact's title or its heading has a phrase of this list.
+    pub(super) fn is_under(&self, list: &str) -> bool {
+        [self.title, self.heading].into_iter().any(|title| Phrases::of(title).has_listed(list))
+    }
+}
+
 #[deprecated(note = "use `topics_of`, which also knows the business by its name")]
 pub fn from_facts(excerpts: &[Excerpt<'_>], language: &str, day: Date) -> Vec<Candidate> {
     topics_of("", excerpts, language, day)
@@ -47,7 +54,8 @@ pub fn topics_of(name: &str, excerpts: &[Excerpt<'_>], language: &str, day: Date
     }
     excerpts.retain(|one| one.is_hours || facts_with.get(one.text).is_none_or(|facts| facts.len() < REPEATED_FROM));
     let step = excerpts.len().div_ceil(PASSAGES_MAX).max(1);
-    let speaker = Speaker::new(name, language, excerpts.iter().step_by(step).map(|excerpt| excerpt.text));
+    let own = excerpts.iter().step_by(step).filter(|one| !one.is_under("legal") && !one.is_under("reviews"));
+    let speaker = Speaker::new(name, language, own.map(|excerpt| excerpt.text));
     let mut candidates = Vec::new();
     let sections =
         excerpts.chunk_by(|one, next| (one.title, one.url, one.heading) == (next.title, next.url, next.heading));
@@ -55,11 +63,7 @@ pub fn topics_of(name: &str, excerpts: &[Excerpt<'_>], language: &str, day: Date
         // a short section is read whole or not at all, so that it keeps its dates
         let is_long = lines.len() > 2 * step;
         let Some(first) = lines.first().filter(|_| is_long || number.is_multiple_of(step)) else { continue };
-        let is_legal = |title| Phrases::of(title).has_listed("legal");
-        if is_legal(first.title)
-            || is_legal(first.heading)
-            || names_past_year(&first.url.replace(['/', '-', ':'], " "), day)
-        {
+        if first.is_under("legal") || names_past_year(&first.url.replace(['/', '-', ':'], " "), day) {
             continue;
         }
         let section = Section { first, lines, step: if is_long { step } else { 1 }, speaker: &speaker, day };

@@ -7,7 +7,7 @@ use domain::image_cards::Slide;
 use meaning::{Kind, Value};
 
 use super::phrases::Phrases;
-use super::prose::{TITLE_MAX, is_generic, is_whole, names_a_person};
+use super::prose::{TITLE_MAX, has_value, is_generic, is_whole, names_a_person};
 use super::shape::{Shape, quotation};
 use super::{Keywords, keywords, shared};
 use crate::post::sentences::split;
@@ -41,6 +41,8 @@ struct Known {
     /// The first line of its box, and all of it.
     heading: Phrases,
     context: Phrases,
+    /// The words of its box below the heading.
+    below: Keywords,
     /// The page that shows it, if it is from the website.
     page: Option<String>,
     shows_a_person: bool,
@@ -58,7 +60,8 @@ impl Photos {
         let read = |photo: &Photo| Known {
             media: photo.media,
             labels: photo.description.lines().map(|line| keywords(line, language)).collect(),
-            heading: Phrases::of(photo.context.lines().next().unwrap_or_default()),
+            heading: Phrases::of(photo.context.split(['\n', '|']).next().unwrap_or_default()),
+            below: keywords(photo.context.split_once(['\n', '|']).map_or("", |(_, below)| below), language),
             context: Phrases::of(&photo.context),
             page: None,
             shows_a_person: names_a_person(photo.description.lines().next().unwrap_or_default(), language),
@@ -79,16 +82,21 @@ impl Photos {
         if self.photos.is_empty() || quotation(&source.text).is_some() {
             return None;
         }
-        let (title, text) = (Phrases::of(&source.title), Phrases::of(&source.text));
         let opening: Vec<&str> = source.text.split_whitespace().take(OPENING_WORDS).collect();
-        let (is_telling, opening) = (opening.len() == OPENING_WORDS, Phrases::of(&opening.join(" ")));
-        let is_subject = !is_generic(&source.title);
+        let (is_telling, opening) = (opening.len() == OPENING_WORDS, opening.join(" "));
+        let start = Phrases::of(&format!("{} {opening}", source.title));
+        let (title, opening) = (Phrases::of(&source.title), Phrases::of(&opening));
+        let (is_subject, said) = (!is_generic(&source.title), keywords(&source.text, &self.language));
+        let is_priced = has_value(&source.text, Kind::Money, &self.language);
         let is_in_box = |photo: &&Known| {
-            let has_text = photo.context.contains(&opening);
             // two boxes may have the same heading, such as a job title
-            let is_only_heading = photo.context == photo.heading || text.contains(&photo.context);
-            (has_text && (is_telling || photo.context.starts_with(&title)))
-                || (is_subject && photo.heading == title && (is_only_heading || is_on_page(photo, source)))
+            let has_text = 2 * shared(&said, &photo.below) >= said.len().min(photo.below.len());
+            let is_titled = photo.heading == title;
+            // products may share a description
+            let is_other = !is_titled && is_priced;
+            (is_subject && is_titled && has_text)
+                || photo.context.starts_with(&start)
+                || (is_telling && !is_other && photo.context.contains(&opening))
         };
         let named = keywords(&source.title, &self.language);
         let names_it = |photo: &&Known| {

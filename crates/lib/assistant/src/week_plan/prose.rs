@@ -41,8 +41,10 @@ impl<'a> Speaker<'a> {
 
     /// Whether a title says no more than "Welcome to" and the name of the business.
     pub fn is_own_name(&self, title: &str) -> bool {
-        let own = |word: &String| is_generic(word) || keywords(word, self.language).is_subset(&self.name);
-        words(title).iter().all(own) || Phrases::of(title).opens_with("welcome", 2)
+        let specific = words(title).into_iter().filter(|word| !is_generic(word));
+        let named = keywords(&specific.collect::<Vec<_>>().join(" "), self.language);
+        let is_name = named.is_subset(&self.name) && named.len() >= self.name.len().min(2);
+        is_name || is_generic(title) || Phrases::of(title).opens_with("welcome", 2)
     }
 
     pub fn is_named_in(&self, sentence: &str) -> bool {

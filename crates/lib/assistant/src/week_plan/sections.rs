@@ -59,14 +59,9 @@ impl Section<'_> {
         let mut found = self.quotations();
         // the lines after a quotation's start may be the rest of it
         let own = self.lines.iter().take_while(|line| !line.text.starts_with(['“', '"', '„', '«'])).count();
-        let is_reviews = |title| Phrases::of(title).has_listed("reviews");
-        let Some(lines) =
-            self.lines.get(..own).filter(|_| ![self.first.title, self.heading()].into_iter().any(is_reviews))
-        else {
-            return found;
-        };
+        let Some(lines) = self.lines.get(..own).filter(|_| !self.first.is_under("reviews")) else { return found };
         found.extend(self.hours());
-        let dates: Vec<Date> = lines.iter().filter_map(|line| self.last_day(line.text)).collect();
+        let dates: Vec<Date> = lines.iter().step_by(self.step).filter_map(|line| self.last_day(line.text)).collect();
         let is_old = lines.len() <= BOX_LINES && lines.iter().any(|line| names_past_year(line.text, self.day));
         let whole = self.as_one_box(lines).filter(|_| dates.len() < 2);
         let is_one_topic = whole.is_some() && lines.len() <= 2;
@@ -89,6 +84,11 @@ impl Section<'_> {
 
     fn heading(&self) -> &str {
         self.first.heading.trim()
+    }
+
+    /// Its words were written for a website, and not by the user for the plan.
+    const fn is_page(&self) -> bool {
+        !self.first.url.is_empty()
     }
 
     fn language(&self) -> &str {
@@ -137,7 +137,7 @@ impl Section<'_> {
 
     /// A website may be years old, so a date on it needs its year or its weekday.
     fn is_sure(&self, text: &str) -> bool {
-        self.first.url.is_empty() || is_surely_dated(text, self.language())
+        !self.is_page() || is_surely_dated(text, self.language())
     }
 
     /// A heading or a question, and the sentences below it.
@@ -148,24 +148,28 @@ impl Section<'_> {
         let text = self.paragraph(lines, above, room)?;
         let (subject, length) = (keywords(title, self.language()), text.chars().count());
         let is_about_it = !subject.is_disjoint(&keywords(&text, self.language()));
-        let is_own = self.speaker.is_subject_of(&text, usize::MAX);
+        let is_own = self.speaker.is_subject_of(&text, usize::MAX)
+            || (above != Above::Question && self.speaker.is_subject_of(title, 1));
         let is_complete = lines.iter().take(2).any(|line| text.ends_with(unlabelled(line.text)));
-        // a text that goes on may only have led up to its point, and a loose heading may need the rest of its page
-        let doubts = [!is_complete, !is_complete, !is_about_it && !is_own, !is_about_it && subject.len() < 2];
-        let needed = TITLED_MIN
-            + if self.first.url.is_empty() { 0 } else { PER_DOUBT } * doubts.iter().filter(|doubt| **doubt).count();
-        let is_vague =
-            above == Above::Question && subject.len() < 2 && !subject.iter().any(|word| word.len() > 6 && is_about_it);
-        // a customer's name may stand above their review
-        let is_signed = !is_about_it && names_a_person(title, self.language());
-        let quality =
-            substance(&text) + [is_about_it, is_own, is_complete].into_iter().map(|is| 3 * i32::from(is)).sum::<i32>();
-        // an anecdote that was left before it reached its subject
-        let never_arrives = !is_complete && !is_about_it && (!is_own || self.speaker.is_one_person);
+        let is_only_begun = !is_complete && split(&text).len() < 2;
         // such as "Opportunities", which only sorts the page
-        let is_label = !is_about_it && subject.len() < 2 && length >= UNTITLED_MIN && !is_question(title);
-        let title = if is_label && self.speaker.may_open(&text, Above::Nothing) { "" } else { title };
-        (length >= needed && !is_vague && !is_signed && !never_arrives).then(|| Found::new(title, text, quality))
+        let is_label = !is_about_it && subject.len() < 2;
+        let doubts = 2 * usize::from(!is_complete) + usize::from(!is_about_it && !is_own) + usize::from(is_label);
+        let quality = substance(&text) + 3 * (i32::from(is_about_it) + i32::from(is_own) + i32::from(is_complete));
+        let faults = [
+            length < TITLED_MIN,
+            self.is_page() && (length < TITLED_MIN + PER_DOUBT * doubts || quality < 0),
+            // "How much?"
+            above == Above::Question && subject.len() < 2 && (is_label || subject.iter().all(|word| word.len() <= 6)),
+            // an answer or an anecdote that was left before it reached its point
+            is_only_begun && above == Above::Question,
+            is_only_begun && !is_about_it && self.speaker.is_one_person,
+            !is_complete && !is_about_it && !is_own,
+            // a customer's name above their review
+            !is_about_it && names_a_person(title, self.language()),
+        ];
+        let needs_no_title = is_label && length >= UNTITLED_MIN && self.speaker.may_open(&text, Above::Nothing);
+        (!faults.contains(&true)).then(|| Found::new(if needs_no_title { "" } else { title }, text, quality))
     }
 
     /// Sentences that name the business, or speak as it. `place` is their line's in the section.
@@ -175,7 +179,7 @@ impl Section<'_> {
         let is_free = self.speaker.is_own_name(self.heading()) && !heading.has_listed("furniture");
         let text = self.paragraph(lines.get(..1).filter(|_| is_free)?, Above::Nothing, POST_MAX)?;
         // a later "we" may be in the middle of a story
-        let starts = place == 0 || self.first.url.is_empty() || self.speaker.is_named_in(&text);
+        let starts = place == 0 || !self.is_page() || (self.speaker.is_named_in(&text) && substance(&text) > 0);
         let quality = substance(&text) + if place == 0 { 4 } else { -4 };
         (starts && text.chars().count() >= UNTITLED_MIN).then(|| Found::new("", text, quality))
     }
@@ -236,7 +240,7 @@ impl Section<'_> {
             && price.split_whitespace().count() <= 5
             && [price, &title, &self.heading()].into_iter().all(is_own);
         let describes = |cell: &&str| {
-            is_tidy(cell) && is_timeless_and_free(cell) && is_own(cell) && cell.contains(char::is_alphabetic)
+            is_tidy(cell) && is_timeless_and_free(cell) && is_own(cell) && cell.contains(char::is_lowercase)
         };
         let is_price_first = cells.clone().next() == Some(price);
         let text = if is_price_first { readable(others.iter().chain([price]).copied()) } else { readable(cells) };
@@ -256,8 +260,13 @@ impl Section<'_> {
             [self.heading(), self.first.title].into_iter().take(1 + usize::from(self.heading().is_empty()));
         let title = titles.find(|title| Phrases::of(title).has_listed("hours") && is_title(title))?;
         let has_day = |line: &&Excerpt<'_>| self.has(line.text, Kind::Weekday);
-        let days: Vec<&Excerpt<'_>> =
-            self.lines.iter().take(12).filter(|line| line.is_hours || has_day(line)).collect();
+        let is_listed = |line: &&Excerpt<'_>| line.is_hours || has_day(line);
+        let mut lines = self.lines.iter().take(3 * BOX_LINES).skip_while(|line| !is_listed(line));
+        let days: Vec<&Excerpt<'_>> = lines.by_ref().take_while(is_listed).collect();
+        // a second list is another season's or another branch's
+        if lines.any(|line| is_listed(&line)) {
+            return None;
+        }
         let texts: Vec<String> = days.iter().map(|line| line.text.replace(" · ", " ")).collect();
         let is_plain = |text: &String| is_tidy(text) && is_timeless_and_free(text) && self.last_day(text).is_none();
         let text = texts.join("\n");

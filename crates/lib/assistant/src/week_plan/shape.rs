@@ -34,10 +34,10 @@ impl Shape {
         let is_untitled = is_generic(title) || title.ends_with('…') || title == text;
         if quotation(text).is_some() {
             Self::Quotation
-        } else if Phrases::of(title).has_listed("hours") && has(Kind::Weekday) && !has(Kind::Money) {
-            Self::Hours
         } else if values.iter().any(|fact| matches!(fact.value, Value::Date { day: Some(_), .. })) && !is_untitled {
             Self::Event
+        } else if Phrases::of(title).has_listed("hours") && has(Kind::Weekday) && !has(Kind::Money) {
+            Self::Hours
         } else if has(Kind::Money) || has_value(title, Kind::Money, language) {
             Self::Offer
         } else if is_question(title) && !is_untitled {
@@ -58,7 +58,7 @@ fn is_portrait(title: &str, text: &str, language: &str) -> bool {
 }
 
 /// The words and the author of `“Words.” — Author`.
-pub(super) fn quotation(text: &str) -> Option<(&str, &str)> {
+pub(crate) fn quotation(text: &str) -> Option<(&str, &str)> {
     text.strip_prefix('“')?.rsplit_once("” — ")
 }
 

@@ -64,6 +64,15 @@ fn an_answer_stays_whole_or_is_refused() {
 }
 
 #[test]
+fn a_quotation_keeps_its_words_and_its_author() {
+    let quoted = "“The cardamom buns are worth the ferry ride.” — Ines";
+    let (style, topic) = (no_habits(), topic(quoted, quoted, ""));
+    let assignment = assignment(&style, &topic, &[]);
+    assert_eq!(assignment.own_words().as_deref(), Some(quoted));
+    assert!(assignment.review("Our cardamom buns are worth the ferry ride.", false, &[]).is_err());
+}
+
+#[test]
 fn a_link_never_forces_a_cut() {
     let text = format!("{}Come in.", "We bake all night. ".repeat(14));
     let (style, topic) = (no_habits(), topic("", &text, LINK));

@@ -99,6 +99,7 @@ fn the_facts_own_words_never_contradict_them() {
         "# Kite diary\nRs. 1,400\n# Wren poster\nRs. 750\n# Hare calendar\nRs. 520\n\
          # Visits\nA guided tour costs $12 for adults.\nA guided tour costs $15 for adults with tea.",
     );
+    assert_eq!(index.passages()[0].name(), Some("Kite diary"));
     for post in [
         "Wren poster\n\nRs. 750\nWren poster Rs. 750",
         "Kite diary\n\nRs. 1,400",

@@ -51,7 +51,11 @@ fn each_known_shape_makes_a_post_with_its_link_and_its_card() {
         ),
         ("# Lantern paddle\nDrift down to the weir after dark.\nSaturday 19 June, 9pm", Some(Format::Event), "event"),
         ("# Opening hours\nTue–Fri 10:00–18:00\nSat 9:00–14:00\nSunday closed", Some(Format::Reminder), "statement"),
-        ("# Winter storage\nYour boat rests on padded racks in a dry barn until the river thaws.", None, "statement"),
+        (
+            "# Winter storage\nYour boat rests on padded racks in a dry barn until the river has thawed.",
+            None,
+            "statement",
+        ),
         (
             "# About us\nWe build wooden canoes by the river, and teach people to paddle them in all weathers.",
             Some(Format::BehindTheScenes),
@@ -84,6 +88,8 @@ fn a_passage_that_needs_its_page_its_past_or_another_speaker_is_no_post() {
         "“The quietest morning I have had in years, and the otter came too.”",
         "# Varnishing\n* Long boats + £40\nstarting around £300",
         "Extra paddle | £5",
+        "# Opening hours\nSummer\nMon–Fri 8:00–20:00\nWinter\nMon–Fri 10:00–16:00",
+        "# Peter Marsh\nA calm guide, a dry boat and a very good lunch on the bank beside the old mill.",
     ] {
         assert_eq!(candidates(text, "en"), [], "{text}");
     }
@@ -91,8 +97,7 @@ fn a_passage_that_needs_its_page_its_past_or_another_speaker_is_no_post() {
 
 #[test]
 fn a_long_paragraph_gives_its_first_whole_sentences() {
-    let first =
-        "Your boat rests on padded racks in a dry barn until the river thaws. We turn it once a month, and oil the rails.";
+    let first = "Your boat rests on padded racks in a dry barn until the river has thawed. We turn it once a month, and oil the rails.";
     let rest = "Owners who want to sand or paint in the cold months can borrow the bench by the stove, as long as they \
         sweep up afterwards and leave the brushes clean.";
     assert_eq!(topic(&format!("# Winter storage\n{first} {rest}")).source.text, first);
@@ -103,7 +108,7 @@ fn a_long_paragraph_gives_its_first_whole_sentences() {
 fn a_week_shares_a_link_sells_three_times_and_ends_with_two_prompts_at_most() {
     let text = "Ash paddle | carved from one plank | £60\nDry bag | rolled top, welded seams | £18\n\
         Cane seat | woven in our shed | £45\nRiver chart | printed on waxed cloth | £9\n\
-        # Winter storage\nYour boat rests on padded racks in a dry barn until the river thaws.";
+        # Winter storage\nYour boat rests on padded racks in a dry barn until the river has thawed.";
     let prompt = |title: &str| {
         let source = Source { title: title.to_owned(), ..Source::default() };
         Candidate::new(Topic { kind: TopicKind::Audience, source, needs_writing: true, ..Topic::default() })
@@ -127,6 +132,7 @@ fn a_photo_goes_with_its_own_box_and_one_without_a_box_with_a_general_post() {
     all.iter().for_each(|photo| photos.set_page(photo.media, PAGE));
     let chosen = |text| photos.best(&topic(text).source).or_else(|| photos.general(&topic(text)));
     assert_eq!(chosen("Ash paddle | £60"), Some(all[0].media));
+    assert_eq!(chosen("Ash | carved from one straight plank | £60"), None);
     assert_eq!(chosen("Short ash paddle | £50"), None);
     assert_eq!(chosen("# Head guide\nOur head guide Peter knows every eddy between the two mills."), None);
     assert_eq!(chosen(&about.source.text), Some(all[2].media));
