@@ -10,6 +10,7 @@ use domain::id::{AccountId, PersonaId, PostId};
 use domain::mutation::When;
 use domain::network::Network;
 use domain::post::Image;
+use domain::text::closing;
 use jiff::Timestamp;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -126,6 +127,17 @@ impl PlannedDraftView {
     pub const fn needs_review(&self) -> bool {
         let is_doubtful = !self.problems.is_empty() || (self.model.is_none() && self.topic.needs_writing);
         is_doubtful && !self.edited && !self.kept
+    }
+
+    /// The networks that an edit may have missed, because they have other words than the base text. While there are any, it is
+    /// scheduled with the others only after the user has kept it.
+    pub fn missed_by_edit(&self) -> Vec<Network> {
+        let versions = self.versions.iter().filter(|_| self.edited && !self.kept);
+        let missed = versions.filter(|version| !closing::same_words(&version.text, &self.text));
+        let mut networks: Vec<Network> = missed.map(|version| version.network).collect();
+        networks.sort_unstable();
+        networks.dedup();
+        networks
     }
 }
 

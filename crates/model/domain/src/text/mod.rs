@@ -5,6 +5,7 @@
 
 pub mod bluesky;
 pub mod check;
+pub mod closing;
 pub mod compare;
 pub mod difference;
 pub mod film;

@@ -6,6 +6,7 @@ use contract::ApiError;
 use contract::week_plan::{NotScheduled, PlanProblem, PlannedDraftsScheduled, SchedulePlannedDrafts, SeenDraft};
 use domain::job::plus;
 use domain::mutation::PostsChange;
+use domain::network::Network;
 use domain::post::Post;
 use domain::{Key, Mutation, Reject};
 use engine_core::dispatch::{Call, handler};
@@ -81,6 +82,14 @@ async fn obstacle(call: &Call, entry: &Entry, others: &[Entry]) -> Result<Option
     let view = views(&call.engine, std::slice::from_ref(entry)).await?.pop().ok_or(Reject::NotFound)?;
     if let Some(contradiction) = view.contradictions.first() {
         return Ok(Some(PlanProblem::Contradiction { found: contradiction.found.clone() }.into()));
+    }
+    let missed = view.missed_by_edit();
+    if !missed.is_empty() {
+        let message = format!(
+            "This draft was edited, and its text for {} has other words. Edit that too, or keep the draft as it is.",
+            missed.iter().map(Network::name).collect::<Vec<_>>().join(", ")
+        );
+        return Ok(Some(ApiError { message, ..PlanProblem::NeedsReview.into() }));
     }
     if view.needs_review() {
         return Ok(Some(PlanProblem::NeedsReview.into()));
