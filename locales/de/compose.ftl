@@ -438,3 +438,10 @@ run-assistant-task = Eine Aufgabe des Assistenten ausführen
 join-thread = Thread zu einem Beitrag zusammenfügen
 language-automatic = Automatisch
 alt-badge = ALT
+same-words = { $name } hat eine eigene Fassung mit demselben Wortlaut. Änderungen am gemeinsamen Text gelten auch hier.
+other-words =
+    { $count ->
+        [one] { $networks } behält einen eigenen Text. Änderungen hier gelten dort nicht.
+       *[other] { $networks } behalten eigene Texte. Änderungen hier gelten dort nicht.
+    }
+share-text = Diesen Text für alle verwenden

@@ -520,3 +520,12 @@ join-thread = Join thread into one post
 language-automatic = Automatic
 # On an image in a preview, if it has alt text.
 alt-badge = ALT
+# $name (String)
+same-words = { $name } has its own version with the shared words, so edits to the shared text apply here too.
+# $count (Number), $networks (String)
+other-words =
+    { $count ->
+        [one] { $networks } keeps its own text. Edits here don’t reach it.
+       *[other] { $networks } keep their own text. Edits here don’t reach them.
+    }
+share-text = Use this text for all

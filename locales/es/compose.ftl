@@ -407,3 +407,10 @@ run-assistant-task = Ejecutar una tarea del asistente
 join-thread = Unir el hilo en una publicación
 language-automatic = Automático
 alt-badge = ALT
+same-words = { $name } tiene una versión propia con las mismas palabras, así que los cambios en el texto común también se aplican aquí.
+other-words =
+    { $count ->
+        [one] { $networks } conserva su propio texto. Los cambios de aquí no le llegan.
+       *[other] { $networks } conservan su propio texto. Los cambios de aquí no les llegan.
+    }
+share-text = Usar este texto para todas

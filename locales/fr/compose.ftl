@@ -391,3 +391,10 @@ run-assistant-task = Lancer une tâche de l’assistant
 join-thread = Fusionner le fil en un post
 language-automatic = Automatique
 alt-badge = ALT
+same-words = { $name } a sa propre version, avec les mêmes mots, et suit les modifications du texte commun.
+other-words =
+    { $count ->
+        [one] { $networks } garde son propre texte. Les modifications faites ici ne s’y appliquent pas.
+       *[other] { $networks } gardent leur propre texte. Les modifications faites ici ne s’y appliquent pas.
+    }
+share-text = Utiliser ce texte partout

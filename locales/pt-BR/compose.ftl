@@ -391,3 +391,10 @@ run-assistant-task = Executar tarefa do assistente
 join-thread = Unir a thread em um post
 language-automatic = Automático
 alt-badge = ALT
+same-words = { $name } tem uma versão própria com as mesmas palavras, então as edições no texto geral valem aqui também.
+other-words =
+    { $count ->
+        [one] { $networks } mantém um texto próprio. As edições daqui não valem lá.
+       *[other] { $networks } mantêm textos próprios. As edições daqui não valem lá.
+    }
+share-text = Usar este texto em todas

@@ -188,6 +188,7 @@ fn Chooser(props: &ChooserProps) -> Html {
 #[derive(Properties, PartialEq)]
 pub struct VersionProps {
     pub account: Account,
+    pub has_other_words: bool,
     pub outline: Rc<Outline>,
     pub locked: bool,
     pub on_edit: Callback<Edit>,
@@ -195,7 +196,7 @@ pub struct VersionProps {
 
 /// Says whose version is open. Its height is fixed, so the first keystroke there moves nothing.
 #[component]
-pub fn VersionLine(VersionProps { account, outline, locked, on_edit }: &VersionProps) -> Html {
+pub fn VersionLine(VersionProps { account, has_other_words, outline, locked, on_edit }: &VersionProps) -> Html {
     let t = &use_texts().compose;
     let (id, handle) = (account.id, account.full_handle());
     let differs = outline.has_own_text(id);
@@ -204,7 +205,8 @@ pub fn VersionLine(VersionProps { account, outline, locked, on_edit }: &VersionP
     use_commands(if differs && !locked { vec![bound] } else { Vec::new() });
     let said = match (differs, outline.pictured.contains(&id)) {
         (true, true) => t.differs_in_images(&handle),
-        (true, false) => t.differs(&handle),
+        (true, false) if *has_other_words => t.differs(&handle),
+        (true, false) => t.same_words(&handle),
         (false, _) => t.inherits(&handle),
     };
     html! {

@@ -20,6 +20,7 @@ use domain::post::{Draft, Merge, PostStatus};
 use domain::schedule::Schedule;
 use gloo_events::EventListener;
 use ui_state::screens::compose::editor::blocked;
+use ui_state::screens::compose::shared_words::with_other_words;
 use ui_state::screens::compose::typing::use_catch_up;
 use yew::prelude::*;
 
@@ -52,6 +53,7 @@ use super::mentioned::MentionsBox;
 use super::merge_review::{self, MergeReview};
 use super::notices::{Notices, StateNotices};
 use super::options::{Options, swallowed_by_link};
+use super::other_words::OtherWords;
 use super::outline::Outline;
 use super::part::{Fields, Focus, PartEditor};
 use super::persona::PersonaBox;
@@ -244,9 +246,12 @@ pub fn Editor(props: &Props) -> Html {
 
     let when = props.schedule.as_ref().map_or_else(|| t.preview_now().to_owned(), |schedule| clock.moment(schedule.at));
     let on_over = use_callback(taken.setter(), |(), taken| taken.set(None));
+    let other_words = with_other_words(&draft);
+    let unreached = targets.iter().filter(|account| layer == Layer::Base && other_words.contains(&account.id));
+    let unreached: Vec<Network> = unreached.map(|account| account.network).collect();
     // the preview follows the text that is being written
     let gets_this = |id: &AccountId| match layer {
-        Layer::Base => outline.goes_to(*id) && (!outline.has_own_text(*id) || outline.pictured.contains(id)),
+        Layer::Base => outline.goes_to(*id) && !other_words.contains(id),
         Layer::Account(account) => account == *id,
     };
     let candidates = || shown.iter().copied().chain(targets.iter().map(|account| account.id));
@@ -372,7 +377,7 @@ pub fn Editor(props: &Props) -> Html {
                     <div class="card writing">
                         if !locked { <Toolbar subject={subject.clone()} {parts} /> }
                         if let Some(account) = targets.iter().find(|account| Some(account.id) == whose) {
-                            <VersionLine account={account.clone()} outline={outline.clone()} {locked} on_edit={hands.edit.clone()} />
+                            <VersionLine account={account.clone()} has_other_words={other_words.contains(&account.id)} outline={outline.clone()} {locked} on_edit={hands.edit.clone()} />
                         }
                         { for entries }
                         if has_comment {
@@ -380,6 +385,7 @@ pub fn Editor(props: &Props) -> Html {
                                 focus={wish.clone().filter(|focus| focus.part == parts)} hands={hands.clone()} on_remove={off_comment} />
                         }
                     </div>
+                    if !locked { <OtherWords sheet={sheet.clone()} networks={unreached} is_edited={sheet.is_edited()} on_edit={hands.edit.clone()} /> }
                     <super::format::StyleWarning subject={subject.clone()} {locked} />
                     <Inserts sheet={sheet.clone()} {layer} persona={draft.persona} part={current_part.clone()} {parts} {has_comment} hands={hands.clone()} {locked} />
                     if !locked { <Assistant subject={subject.clone()} /> }

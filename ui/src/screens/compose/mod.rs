@@ -33,6 +33,7 @@ mod mentioned;
 mod merge_review;
 mod notices;
 mod options;
+mod other_words;
 mod part;
 mod persona;
 mod picker;

@@ -60,7 +60,7 @@ impl TakenAway {
         match edit {
             Edit::Toggle(_) => Some(Self::Account),
             Edit::Persona { .. } => Some(Self::Accounts),
-            Edit::FollowBase(_) => Some(Self::OwnText),
+            Edit::FollowBase(_) | Edit::Contents(_) => Some(Self::OwnText),
             Edit::Designed { slides, .. } => Some(Self::Designed(*slides)),
             Edit::Suggested { .. } => Some(Self::Suggested),
             Edit::Video(..) => Some(Self::VideoEdited),

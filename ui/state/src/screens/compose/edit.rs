@@ -1,8 +1,8 @@
 //! Edits of a draft: what a person does in the composer, as a pure function over the draft.
 //!
 //! An account inherits the base text until something is changed in its own layer; that first change copies the base.
-//! An account whose text differs only in which images it shows, because a network needs others, goes on following the base in all
-//! else, and one with its own text goes on sharing the images. Whatever takes text or images away answers with the edit that brings them back.
+//! An account whose text differs only in which images it shows, or in its closing links and hashtags, goes on following the base in
+//! all else, and one with its own text goes on sharing the images. Whatever takes text or images away answers with the edit that brings them back.
 
 mod content;
 
@@ -15,8 +15,8 @@ use domain::speaker::Speaker;
 use domain::text::Fix;
 
 pub use self::content::change;
-use super::shared_images;
-use super::swaps::{Swap, followers, in_all, keep, swap_all};
+use super::swaps::{Swap, contents, followers, in_all, keep, swap_all};
+use super::{shared_images, shared_words};
 
 /// Whose text is being edited.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -283,7 +283,8 @@ pub fn edit(draft: &mut Draft, edit: Edit) -> Option<Edit> {
         }
         Edit::In { layer, change: wanted } => {
             let followers = followers(draft, layer, &wanted);
-            if !followers.is_empty() || (layer == Layer::Base && shared_images::is_shared(draft, &wanted)) {
+            let is_shared = || shared_images::is_shared(draft, &wanted) || shared_words::has_followers(draft);
+            if !followers.is_empty() || (layer == Layer::Base && is_shared()) {
                 return in_all(draft, &followers, &wanted);
             }
             let inverse = change(content_mut(draft, layer)?, wanted);
@@ -305,8 +306,9 @@ pub fn edit(draft: &mut Draft, edit: Edit) -> Option<Edit> {
             }
             None
         }
-        Edit::Contents(contents) => {
-            for (layer, content) in contents {
+        Edit::Contents(wanted) => {
+            let before = contents(draft);
+            for (layer, content) in wanted {
                 match (layer, content) {
                     (Layer::Base, Some(content)) => draft.base = content,
                     (Layer::Base, None) => {}
@@ -317,7 +319,7 @@ pub fn edit(draft: &mut Draft, edit: Edit) -> Option<Edit> {
                     }
                 }
             }
-            None
+            Some(Edit::Contents(before))
         }
         Edit::Joined(posts) => {
             let own = |(account, _): &(AccountId, _)| (Layer::Account(*account), own_text(draft, *account).cloned());

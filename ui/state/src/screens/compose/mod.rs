@@ -23,6 +23,7 @@ pub mod primary;
 mod sample;
 pub mod save;
 pub mod shared_images;
+pub mod shared_words;
 pub mod short_links;
 pub mod start;
 pub mod swaps;

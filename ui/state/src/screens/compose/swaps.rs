@@ -4,8 +4,8 @@ use domain::id::{AccountId, MediaId};
 use domain::post::{Content, Draft, Image, Target};
 
 use super::edit::{Change, Edit, Layer, change, content_mut, settle};
-use super::shared_images;
 use super::uploads::moved;
+use super::{shared_images, shared_words};
 
 /// One image that gives way to another; its description stays.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -65,6 +65,8 @@ pub fn in_all(draft: &mut Draft, followers: &[AccountId], wanted: &Change) -> Op
         if let Some(wanted) = shared_images::translate(wanted, &base, own) {
             change(own, wanted);
             settle(draft, layer);
+        } else if shared_words::follow(own, &base, wanted) {
+            settle(draft, layer);
         }
     }
     for account in followers {
@@ -82,7 +84,7 @@ fn with_own_text(draft: &Draft) -> Vec<AccountId> {
 }
 
 /// Every text as it is now, for an undo.
-fn contents(draft: &Draft) -> Vec<(Layer, Option<Content>)> {
+pub(super) fn contents(draft: &Draft) -> Vec<(Layer, Option<Content>)> {
     let own = draft.targets.iter().map(|target| (Layer::Account(target.account), target.variant.clone()));
     std::iter::once((Layer::Base, Some(draft.base.clone()))).chain(own).collect()
 }
