@@ -3,6 +3,7 @@
 //! Each takes a machine with only a Rust toolchain, Node and a C compiler to where it wants to be, says what it does while it
 //! does it, and does nothing twice. Nothing here is part of the program that people install.
 
+mod api;
 mod bench;
 mod counterparts;
 mod debian;
@@ -103,6 +104,8 @@ enum Command {
     Sim(SimArgs),
     /// Check the rules of docs/dev/architecture.md
     Tidy,
+    /// Compare the libraries' public items with the last release, and fail on a break
+    Api,
     /// Type-check and lint the workspace for macOS and Windows, on Linux
     Platforms(platforms::Args),
     /// Cross-build the Windows executables
@@ -181,6 +184,9 @@ struct WindowsArgs {
 }
 
 fn main() -> ExitCode {
+    if let Some(outcome) = api::as_compiler_wrapper() {
+        return outcome.unwrap_or_else(|error| process::exit_code(Err(error)));
+    }
     let outcome = match Cli::parse().command {
         Command::Run(args) => return run::run(args.release, &args.args),
         Command::Install(args) => install::run(&args),
@@ -213,6 +219,7 @@ fn main() -> ExitCode {
         }
         Command::Sim(args) => sim::run(&args),
         Command::Eval(args) => eval::evaluate(&args),
+        Command::Api => api::check(),
         Command::Tidy => tidy::run(),
         Command::Platforms(args) => platforms::check(&args),
         Command::Windows(args) if args.test => windows::test(),
