@@ -142,6 +142,7 @@ fn is_furniture(dom: &Dom, at: usize, node: &Node) -> bool {
         _ if node.get("role") == "tablist" && dom.inside(at).any(|node| node.name == "p") => false,
         _ if ROLES.contains(&node.get("role")) || node.get("rel").contains("tag") => true,
         _ if node.is_called(WIDGETS) && node.letters < 400 => !dom.inside(at).any(|node| node.name == "img"),
+        _ if node.get("role") == "img" && (1..40).contains(&node.letters) => true,
         _ if node.is_called("placeholder") && (1..60).contains(&node.letters) => true,
         // what is kept from screen readers is an ornament, unless it is a title's animated copy
         _ if node.get("aria-hidden") == "true" && (1..15).contains(&node.letters) && !node.is_inline() => {

@@ -1,9 +1,9 @@
-//! Makes each box read on its own: its heading first, and a label on one line with its value.
+//! Makes each box read on its own: it has a heading, and that comes first.
 
 use std::collections::{HashMap, HashSet};
 
 use super::sections::scopes;
-use super::{Kind, Line, UNMARKED, boxes, live, within};
+use super::{Kind, Line, UNMARKED, boxes, values, within};
 use crate::dom::{BODY, Dom};
 
 /// The most lines above a box's heading.
@@ -20,13 +20,7 @@ pub(super) fn find_headings(dom: &Dom, lines: &mut [Line]) {
             (line.kind, line.stands_out) = (Kind::Text, false);
         }
     }
-    for (at, range) in boxes(dom, lines) {
-        if let [label, value] = live(lines, range).as_mut_slice()
-            && at > BODY
-        {
-            join(dom, label, value);
-        }
-    }
+    values::join(dom, lines);
     let mut followers: HashMap<&str, HashSet<&str>> = HashMap::new();
     for (line, next) in lines.iter().zip(lines.iter().skip(1)) {
         followers.entry(&line.text).or_default().insert(&next.text);
@@ -64,51 +58,15 @@ pub(super) fn find_subtitles(dom: &Dom, lines: &mut [Line]) {
     }
 }
 
-/// The two lines of a box, if they are a label and its value.
-fn join(dom: &Dom, first: &mut Line, second: &mut Line) {
-    let block = |line: &Line| dom.ancestors(line.at).find(|(_, node)| !node.is_inline());
-    let is_one_paragraph =
-        block(first).zip(block(second)).is_some_and(|(one, other)| one.0 == other.0 && one.1.name == "p");
-    if first.kind != Kind::Text || second.kind != Kind::Text || is_one_paragraph {
-        return;
-    }
-    let is_currency = |line: &Line| ["€", "$", "£", "R$"].contains(&line.text.as_str());
-    let (text, kind) = match (first.is_value(), second.is_value()) {
-        (false, true) if is_currency(first) => (format!("{}{}", first.text, second.text), Kind::Text),
-        (true, false) if is_currency(second) => (format!("{} {}", first.text, second.text), Kind::Text),
-        (false, true) if first.is_label() && !is_ornament(second) => {
-            (format!("{} | {}", first.text.trim_end_matches(':'), second.text), Kind::Row)
-        }
-        (false, false)
-            if first.text.ends_with(':') && first.is_label() && second.is_label() && second.text.len() <= 30 =>
-        {
-            (format!("{} | {}", first.text.trim_end_matches(':'), second.text), Kind::Row)
-        }
-        // a script counts up from zero
-        (true, false) if second.is_label() && !first.text.contains(|c: char| c.is_numeric() && c != '0') => {
-            (String::new(), Kind::Gone)
-        }
-        (true, false)
-            if !second.ends_sentence() && !(is_ornament(first) && (second.stands_out || first.text.len() > 1)) =>
-        {
-            (format!("{} {}", first.text, second.text), Kind::Text)
-        }
-        _ => return,
-    };
-    (first.text, first.kind, first.stands_out, second.kind) = (text, kind, false, Kind::Gone);
-}
-
-/// A step's number, such as `02`.
-pub(super) fn is_ornament(line: &Line) -> bool {
-    let digits = line.text.trim_matches(|c: char| !c.is_alphanumeric() && !"€$£₹%+".contains(c));
-    digits.bytes().all(|byte| byte.is_ascii_digit())
-        && (digits.len() == 1 || (digits.len() == 2 && digits.starts_with('0')))
-}
-
 fn is_unmarked_heading(dom: &Dom, lines: &[Line], place: usize) -> bool {
     let Some((line, after)) = lines.get(place..).and_then(<[Line]>::split_first) else { return false };
     let is_question = line.stands_out && line.text.ends_with('?') && line.text.chars().count() <= HEADING_MAX;
-    if line.kind != Kind::Text || line.is_value() || !(line.is_label() || is_question) {
+    let is_amount = line
+        .text
+        .split(' ')
+        .next()
+        .is_some_and(|word| word.starts_with(char::is_numeric) && !word.ends_with(['.', ')']));
+    if line.kind != Kind::Text || line.is_value() || is_amount || !(line.is_label() || is_question) {
         return false;
     }
     let Some(next) = after.iter().take(4).find(|next| next.kind != Kind::Gone) else { return false };
@@ -151,6 +109,11 @@ pub(super) fn has_twin(dom: &Dom, at: usize) -> bool {
 /// What a box shows above its heading would seem to belong to the box before. An ornament goes, and the rest moves down.
 pub(super) fn arrange(dom: &Dom, lines: &mut [Line]) {
     for (at, range) in boxes(dom, lines) {
+        let mut headings =
+            lines.get(range.clone()).unwrap_or_default().iter().take(30).filter(|line| line.is_heading());
+        let is_list = headings.next().is_some_and(|first| {
+            !matches!(first.kind, Kind::Heading(1 | 2)) && headings.any(|other| other.kind == first.kind)
+        });
         let first = lines.get_mut(range.clone()).unwrap_or_default().iter_mut().take(4 * ABOVE_MAX);
         let mut first: Vec<&mut Line> = first.filter(|line| line.kind != Kind::Gone).take(ABOVE_MAX + 1).collect();
         let Some(place) = first.iter().position(|line| line.is_heading()).filter(|place| *place > 0) else { continue };
@@ -171,9 +134,15 @@ pub(super) fn arrange(dom: &Dom, lines: &mut [Line]) {
         let is_section = matches!(heading.kind, Kind::Heading(1 | 2));
         for line in above.iter_mut() {
             let is_kicker = is_section && line.text.split(' ').count() <= 4 && !line.text.contains(char::is_numeric);
-            if is_kicker || is_ornament(line) || line.text.chars().count() == 1 {
+            if is_kicker || (line.text.chars().count() == 1 && !line.is_value()) {
                 line.kind = Kind::Gone;
             }
+        }
+        // above the first of several cards, it is the title of all
+        if is_list {
+            let titles = above.iter_mut().filter(|line| line.kind == Kind::Text && line.stands_out && line.is_label());
+            titles.for_each(|line| line.kind = Kind::Heading(UNMARKED));
+            continue;
         }
         for line in above {
             std::mem::swap(*line, *heading);

@@ -9,6 +9,7 @@ mod lines;
 mod quotes;
 mod sections;
 mod tidy;
+mod values;
 
 use std::ops::Range;
 

@@ -40,7 +40,8 @@ pub(super) fn join(dom: &Dom, lines: &mut [Line]) {
         let above = lines.get(range.start.saturating_sub(2)..range.start).unwrap_or_default();
         let is_slogan = above.iter().any(|line| line.kind == Kind::Heading(1));
         let mut own = live(lines, range);
-        let has_stars = own.len() <= 6 && own.iter().any(|line| is_stars(line)) && has_twin(dom, at);
+        let has_stars =
+            own.len() <= 6 && (own.iter().any(|line| is_stars(line)) || has_star_icons(dom, at)) && has_twin(dom, at);
         let is_quoted =
             own.len() <= 4 && own.iter().any(|line| is_in_marks(line)) && !own.iter().any(|line| line.is_heading());
         let is_signed = is_quoted && !is_slogan && own.iter().all(|line| is_in_marks(line) || is_name(line));
@@ -106,6 +107,12 @@ fn foreign(dom: &Dom, lines: &[Line]) -> (Vec<bool>, Vec<bool>) {
 
 fn is_stars(line: &Line) -> bool {
     line.text.chars().filter(|c| "★⭐".contains(*c)).count() >= 4 && !line.text.contains(char::is_alphanumeric)
+}
+
+fn has_star_icons(dom: &Dom, at: usize) -> bool {
+    (4..=5).contains(
+        &dom.inside(at).take(100).filter(|node| node.is(&["i", "svg", "img"]) && node.is_called("star")).count(),
+    )
 }
 
 /// It starts with a quotation mark, and the next one ends it or its author follows.

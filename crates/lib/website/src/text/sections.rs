@@ -90,7 +90,9 @@ pub(crate) fn sections(dom: &Dom, lines: &[Line]) -> Vec<Section> {
         if open.is_none() {
             found.push((is_footer, Section::default()));
         }
-        if let Some((_, section)) = found.last_mut().filter(|(_, section)| section.lines.last() != Some(&line.text)) {
+        if let Some((_, section)) =
+            found.last_mut().filter(|(_, section)| *section.lines.last().unwrap_or(&section.heading) != line.text)
+        {
             section.lines.push(line.text.clone());
         }
     }

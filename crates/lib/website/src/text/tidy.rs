@@ -127,10 +127,7 @@ pub(super) fn links(dom: &Dom, lines: &mut [Line]) {
         let is_link = line.is_link
             && !has_value(&line.text)
             && ((line.is_short() && !line.text.ends_with('.')) || !is_one_link());
-        if is_link
-            || (line.text.starts_with('0') && super::boxes::is_ornament(line))
-            || !line.text.contains(|c: char| c.is_alphanumeric() && c != '0')
-        {
+        if is_link || !line.text.contains(|c: char| c.is_alphanumeric() && c != '0') {
             line.kind = Kind::Gone;
         }
         line.text =

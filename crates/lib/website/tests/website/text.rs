@@ -66,6 +66,11 @@ fn a_line_reads_as_it_is_shown() {
         ("<p>Write to <a data-cfemail=107150723e73>[email&#160;protected]</a>.", "Write to a@b.c."),
         ("<p>We deliver. Write to <a data-cfemail=00>[email&#160;protected]</a> today.", "We deliver."),
         ("<div><div>Rye flour</div><div>£4</div></div>", "Rye flour | £4"),
+        ("<div class=flex><span>$</span><span>49</span><span>/month</span></div>", "$49/month"),
+        ("<dl><dt>Saturday<dd>10–2<dt>Sunday<dd>Closed</dl>", "Saturday | 10–2\nSunday | Closed"),
+        ("<div><p>Rye<p>£4<p>Oats<p>£5</div>", "Rye | £4\nOats | £5"),
+        ("<div><div class=date><p>05<p>Apr</div><h3>Open day</h3></div>", "# Open day\n05 Apr"),
+        ("<div><span>8</span><h4>Bread</h4><p>With butter.</p></div>", "# Bread\n8\nWith butter."),
         ("<table><tr><td>Rye<td><del>£5</del> £4</table>", "Rye | £4"),
     ] {
         assert_eq!(text(html), shown, "{html}");
@@ -83,6 +88,8 @@ fn a_box_keeps_its_heading_text_and_price_and_then_ends() {
         format!("<div class=card><b>£{price}</b><div class=card-title>{name}</div><p>A sack of it.</p></div>")
     };
     assert_eq!(text(&(card(40, "Rye") + &card(50, "Oats"))), "# Rye\n£40\nA sack of it.\n# Oats\n£50\nA sack of it.");
+    let menu = format!("<div><div class=title>Flour</div><div>{}{}</div></div>", card(40, "Rye"), card(50, "Oats"));
+    assert!(text(&menu).starts_with("# Flour\n# Rye\n£40\n"));
     let tabs = "<ul role=tablist><li role=tab id=a>Lunch</ul><div role=tabpanel aria-labelledby=a><p>Soup £4</div>";
     assert_eq!(text(tabs), "# Lunch\nSoup £4");
     let footed = format!("<div><h3>Oats</h3><div class=product-footer>£4</div></div>{}", RYE.repeat(20));
@@ -108,6 +115,8 @@ fn somebody_elses_words_are_one_line_and_never_the_description() {
         assert_eq!(home.text, format!("“{words}”{author}"), "{html}");
         assert_eq!(profile::description(&home, &Business::default()), "");
     }
+    let starred = format!("<div>{}<p>{words}</p><h4>Joan</h4></div>", "<i class='fa fa-star'></i>".repeat(5));
+    assert_eq!(text(&starred.repeat(2)), format!("“{words}” — Joan"));
     let flat =
         format!("<h2>What our customers say</h2><p>{words}<p>Joan<p>I will gladly order from you again.<p>Tom{RYE}");
     assert_eq!(
