@@ -51,7 +51,7 @@ fn variation(style: Style) -> cards::Variation {
     }
 }
 
-fn picture(folder: &Folder, id: MediaId, quality: ImageSize) -> Result<Option<cards::Picture>, ApiError> {
+pub(crate) fn picture(folder: &Folder, id: MediaId, quality: ImageSize) -> Result<Option<cards::Picture>, ApiError> {
     let bytes = match images::load(folder, id, quality)? {
         None if quality != ImageSize::Full => images::load(folder, id, ImageSize::Full)?,
         bytes => bytes,

@@ -2,6 +2,7 @@
 
 mod brand;
 mod carousel;
+mod contact_sheet;
 mod draw;
 mod find;
 mod photos;
@@ -14,6 +15,7 @@ use domain::Reject;
 use domain::document::FieldError;
 
 pub use self::brand::Branding;
+pub use self::contact_sheet::contact_sheet;
 pub use self::draw::alt_text;
 pub use self::find::cards_shown_by;
 pub use self::pictures::draw_sizes;

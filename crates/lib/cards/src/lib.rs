@@ -6,6 +6,7 @@ mod body;
 mod canvas;
 mod color;
 mod color_glyphs;
+mod contact_sheet;
 mod content;
 mod glyphs;
 mod page;
@@ -23,6 +24,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 pub use self::color::{CONTRAST_MIN, contrast};
+pub use self::contact_sheet::ContactSheet;
 pub use self::content::words;
 pub use self::picture::{Encoded, Format, Picture};
 pub use self::split::{SlideText, TooLong, split};

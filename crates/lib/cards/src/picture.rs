@@ -94,6 +94,14 @@ impl Picture {
         Some(resizer::resized(self.crop(x, y, across, down)?, width, height))
     }
 
+    /// Scaled to fit this size, with nothing cut off.
+    pub(crate) fn within(&self, width: u32, height: u32) -> DynamicImage {
+        let image = &self.0.image;
+        let scale = (width as f32 / image.width() as f32).min(height as f32 / image.height() as f32);
+        let scaled = |side: u32, most: u32| ((side as f32 * scale).round() as u32).min(most).max(1);
+        resizer::resized(image.clone(), scaled(image.width(), width), scaled(image.height(), height))
+    }
+
     /// Copies whole rows, which is several times as fast as `image`'s own crop.
     fn crop(&self, x: u32, y: u32, width: u32, height: u32) -> Option<DynamicImage> {
         let image = &self.0.image;

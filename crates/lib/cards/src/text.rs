@@ -10,7 +10,7 @@ use crate::scene::{Block, Kind, Text};
 use crate::template::FontRole;
 use crate::{Card, Finding, Font, Rgb, Typeface};
 
-const SANS: &[u8] = include_bytes!("../fonts/InterDisplay-Bold.ttf");
+pub const SANS: &[u8] = include_bytes!("../fonts/InterDisplay-Bold.ttf");
 const SERIF: &[u8] = include_bytes!("../fonts/DMSerifDisplay-Regular.ttf");
 
 /// The height of capitals and the room for descenders, in em. Text is placed by these, so that gaps look as large as they are.

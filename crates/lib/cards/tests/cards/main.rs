@@ -1,6 +1,7 @@
 //! Cards as their pixels and Tesseract show them.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic)]
 
+mod contact_sheet;
 mod contrast;
 mod fitting;
 mod fonts;
