@@ -32,3 +32,37 @@ without-hashtags = Keine Hashtags. Sie haben sie aus { $seen } von { $of } Beitr
 without-word = Ohne „{ $word }“. Sie haben das Wort aus { $seen } von { $of } Beiträgen entfernt.
 without-photos = Keine Fotos aus der Mediathek. Sie haben das Foto aus { $seen } von { $of } Beiträgen entfernt.
 without-cards = Karten nur, wo ein Netzwerk ein Bild verlangt. Sie haben die Karte aus { $seen } von { $of } Beiträgen entfernt.
+format-offer = Angebot
+format-tip = Tipp
+format-answer = Antwort
+format-person = Person
+format-quotation = Zitat
+format-event = Termin
+format-reminder = Erinnerung
+format-steps = Schritte
+format-poll = Umfrage
+format-behind-the-scenes = Hinter den Kulissen
+format-season = Saison
+reason-past = Das Datum, { $day }, ist dann schon vorbei.
+brief-no-slots = In dieser Woche ist kein Platz frei. Planen Sie die folgende Woche oder fügen Sie einer Warteschlange Zeiten hinzu.
+brief-no-facts = Es gibt noch nichts, woraus sich planen lässt. Fügen Sie Ihre Website, andere Fakten oder ein paar Ideen hinzu.
+answer-no-plan = Dieser Text enthält keinen Plan. Kopieren Sie die ganze Antwort des Chats samt Codeblock und fügen Sie sie hier ein.
+answer-is-brief = Das ist das Briefing. Fügen Sie es in einen Chat ein und danach dessen Antwort hier.
+answer-cut-off = Die Antwort bricht ab, bevor der erste Beitrag vollständig ist. Bitten Sie den Chat um eine neue Antwort und kopieren Sie sie ganz.
+answer-too-large = Das ist zu lang für einen Wochenplan. Kopieren Sie nur die letzte Antwort des Chats und fügen Sie sie hier ein.
+answer-other-persona = Dieser Plan wurde für eine andere Persona geschrieben. Wechseln Sie zu ihr oder kopieren Sie das Briefing dieser Persona und fragen Sie noch einmal.
+answer-incomplete =
+    { $count ->
+        [one] Die Antwort ist unvollständig: { $count } Beitrag fehlt. Senden Sie die Nachfrage an denselben Chat und fügen Sie seine Antwort hier ein.
+       *[other] Die Antwort ist unvollständig: { $count } Beiträge fehlen. Senden Sie die Nachfrage an denselben Chat und fügen Sie seine Antwort hier ein.
+    }
+answer-moved =
+    { $count ->
+        [one] { $count } Beitrag hat einen anderen Tag bekommen, weil sein Platz nicht frei ist.
+       *[other] { $count } Beiträge haben andere Tage bekommen, weil ihre Plätze nicht frei sind.
+    }
+answer-no-room =
+    { $count ->
+        [one] { $count } Beitrag wurde nicht hinzugefügt, weil kein Platz frei ist. Fügen Sie einer Warteschlange Zeiten hinzu und fügen Sie die Antwort erneut ein.
+       *[other] { $count } Beiträge wurden nicht hinzugefügt, weil kein Platz frei ist. Fügen Sie einer Warteschlange Zeiten hinzu und fügen Sie die Antwort erneut ein.
+    }

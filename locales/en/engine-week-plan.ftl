@@ -51,3 +51,41 @@ without-word = Avoid “{ $word }”. You removed it from { $seen } of { $of } p
 without-photos = No library photos. You removed the photo from { $seen } of { $of } posts.
 # $seen (Number), $of (Number)
 without-cards = Cards only where a network needs a picture. You removed the card from { $seen } of { $of } posts.
+format-offer = Offer
+format-tip = Tip
+format-answer = Answer
+format-person = Person
+format-quotation = Quotation
+format-event = Event
+format-reminder = Reminder
+format-steps = Steps
+format-poll = Poll
+format-behind-the-scenes = Behind the scenes
+format-season = Season
+# $day (String)
+reason-past = Its date, { $day }, is over by then.
+brief-no-slots = This week has no free slot. Plan the following week, or add times to a queue.
+brief-no-facts = There’s nothing to plan from yet. Add your website, other facts or a few ideas.
+answer-no-plan = There’s no plan in this text. Copy the chat’s whole answer, with its code block, and paste it here.
+answer-is-brief = This is the brief. Paste it into a chat, and then paste the chat’s answer here.
+answer-cut-off = The answer stops before its first post is complete. Ask the chat to answer again, and copy all of it.
+answer-too-large = This is too long for a week’s plan. Copy only the chat’s last answer, and paste it here.
+answer-other-persona = This plan was written for another persona. Switch to that persona, or copy this one’s brief and ask again.
+# $count (Number)
+answer-incomplete =
+    { $count ->
+        [one] The answer is incomplete: { $count } post is missing. Send the follow-up to the same chat, and paste its answer here.
+       *[other] The answer is incomplete: { $count } posts are missing. Send the follow-up to the same chat, and paste its answer here.
+    }
+# $count (Number)
+answer-moved =
+    { $count ->
+        [one] { $count } post got another day, because its slot isn’t free.
+       *[other] { $count } posts got other days, because their slots aren’t free.
+    }
+# $count (Number)
+answer-no-room =
+    { $count ->
+        [one] { $count } post wasn’t added, because there’s no free slot. Add times to a queue, and paste the answer again.
+       *[other] { $count } posts weren’t added, because there’s no free slot. Add times to a queue, and paste the answer again.
+    }

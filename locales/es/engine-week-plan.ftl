@@ -32,3 +32,37 @@ without-hashtags = Sin hashtags. Los quitaste de { $seen } de { $of } publicacio
 without-word = Sin «{ $word }». Quitaste la palabra de { $seen } de { $of } publicaciones.
 without-photos = Sin fotos de la biblioteca. Quitaste la foto de { $seen } de { $of } publicaciones.
 without-cards = Tarjetas solo si una red exige una imagen. Quitaste la tarjeta de { $seen } de { $of } publicaciones.
+format-offer = Oferta
+format-tip = Consejo
+format-answer = Respuesta
+format-person = Persona
+format-quotation = Cita
+format-event = Evento
+format-reminder = Recordatorio
+format-steps = Pasos
+format-poll = Encuesta
+format-behind-the-scenes = Entre bastidores
+format-season = Temporada
+reason-past = Su fecha, { $day }, ya habrá pasado.
+brief-no-slots = Esta semana no tiene ningún horario libre. Planifica la semana siguiente o añade horarios a una cola.
+brief-no-facts = Aún no hay material para planificar. Añade tu sitio web, otros datos o algunas ideas.
+answer-no-plan = Este texto no contiene ningún plan. Copia toda la respuesta del chat, con su bloque de código, y pégala aquí.
+answer-is-brief = Este es el briefing. Pégalo en un chat y luego pega aquí su respuesta.
+answer-cut-off = La respuesta se corta antes de completar la primera publicación. Pide al chat que responda de nuevo y cópialo todo.
+answer-too-large = Es demasiado largo para un plan semanal. Copia solo la última respuesta del chat y pégala aquí.
+answer-other-persona = Este plan se escribió para otra persona. Cambia a ella, o copia el briefing de esta y vuelve a preguntar.
+answer-incomplete =
+    { $count ->
+        [one] La respuesta está incompleta: falta { $count } publicación. Envía el seguimiento al mismo chat y pega aquí su respuesta.
+       *[other] La respuesta está incompleta: faltan { $count } publicaciones. Envía el seguimiento al mismo chat y pega aquí su respuesta.
+    }
+answer-moved =
+    { $count ->
+        [one] { $count } publicación pasó a otro día porque su horario no está libre.
+       *[other] { $count } publicaciones pasaron a otros días porque sus horarios no están libres.
+    }
+answer-no-room =
+    { $count ->
+        [one] No se añadió { $count } publicación porque no hay horarios libres. Añade horarios a una cola y vuelve a pegar la respuesta.
+       *[other] No se añadieron { $count } publicaciones porque no hay horarios libres. Añade horarios a una cola y vuelve a pegar la respuesta.
+    }

@@ -32,3 +32,37 @@ without-hashtags = Sans hashtags. Vous les avez retirés de { $seen } publicatio
 without-word = Sans « { $word } ». Vous avez retiré ce mot de { $seen } publications sur { $of }.
 without-photos = Sans photos de la médiathèque. Vous avez retiré la photo de { $seen } publications sur { $of }.
 without-cards = Des visuels seulement si un réseau exige une image. Vous avez retiré le visuel de { $seen } publications sur { $of }.
+format-offer = Offre
+format-tip = Conseil
+format-answer = Réponse
+format-person = Portrait
+format-quotation = Citation
+format-event = Événement
+format-reminder = Rappel
+format-steps = Étapes
+format-poll = Sondage
+format-behind-the-scenes = Coulisses
+format-season = Saison
+reason-past = Sa date, { $day }, sera déjà passée.
+brief-no-slots = Cette semaine n’a aucun créneau libre. Planifiez la semaine suivante ou ajoutez des horaires à une file d’attente.
+brief-no-facts = Il n’y a encore rien pour planifier. Ajoutez votre site web, d’autres faits ou quelques idées.
+answer-no-plan = Ce texte ne contient aucun plan. Copiez toute la réponse du chat, avec son bloc de code, et collez-la ici.
+answer-is-brief = Ceci est le brief. Collez-le dans un chat, puis collez sa réponse ici.
+answer-cut-off = La réponse s’arrête avant la fin de la première publication. Demandez au chat de répondre à nouveau et copiez tout.
+answer-too-large = C’est trop long pour le plan d’une semaine. Copiez seulement la dernière réponse du chat et collez-la ici.
+answer-other-persona = Ce plan a été écrit pour un autre persona. Passez à celui-ci, ou copiez le brief de ce persona et redemandez.
+answer-incomplete =
+    { $count ->
+        [one] La réponse est incomplète : il manque { $count } publication. Envoyez la relance au même chat et collez sa réponse ici.
+       *[other] La réponse est incomplète : il manque { $count } publications. Envoyez la relance au même chat et collez sa réponse ici.
+    }
+answer-moved =
+    { $count ->
+        [one] { $count } publication a changé de jour, car son créneau n’est pas libre.
+       *[other] { $count } publications ont changé de jour, car leurs créneaux ne sont pas libres.
+    }
+answer-no-room =
+    { $count ->
+        [one] { $count } publication n’a pas été ajoutée, faute de créneau libre. Ajoutez des horaires à une file d’attente et recollez la réponse.
+       *[other] { $count } publications n’ont pas été ajoutées, faute de créneau libre. Ajoutez des horaires à une file d’attente et recollez la réponse.
+    }

@@ -32,3 +32,37 @@ without-hashtags = Sem hashtags. Você as removeu de { $seen } de { $of } posts.
 without-word = Sem “{ $word }”. Você removeu a palavra de { $seen } de { $of } posts.
 without-photos = Sem fotos da biblioteca. Você removeu a foto de { $seen } de { $of } posts.
 without-cards = Cartões só quando uma rede exige imagem. Você removeu o cartão de { $seen } de { $of } posts.
+format-offer = Oferta
+format-tip = Dica
+format-answer = Resposta
+format-person = Pessoa
+format-quotation = Citação
+format-event = Evento
+format-reminder = Lembrete
+format-steps = Passo a passo
+format-poll = Enquete
+format-behind-the-scenes = Bastidores
+format-season = Temporada
+reason-past = A data, { $day }, já terá passado.
+brief-no-slots = Esta semana não tem horário livre. Planeje a semana seguinte ou adicione horários a uma fila.
+brief-no-facts = Ainda não há material para planejar. Adicione seu site, outros fatos ou algumas ideias.
+answer-no-plan = Este texto não contém um plano. Copie a resposta inteira do chat, com o bloco de código, e cole aqui.
+answer-is-brief = Este é o briefing. Cole-o em um chat e depois cole a resposta aqui.
+answer-cut-off = A resposta termina antes de completar o primeiro post. Peça ao chat para responder de novo e copie tudo.
+answer-too-large = Isto é longo demais para o plano de uma semana. Copie só a última resposta do chat e cole aqui.
+answer-other-persona = Este plano foi escrito para outra persona. Mude para ela ou copie o briefing desta e pergunte de novo.
+answer-incomplete =
+    { $count ->
+        [one] A resposta está incompleta: falta { $count } post. Envie o complemento ao mesmo chat e cole a resposta aqui.
+       *[other] A resposta está incompleta: faltam { $count } posts. Envie o complemento ao mesmo chat e cole a resposta aqui.
+    }
+answer-moved =
+    { $count ->
+        [one] { $count } post mudou de dia porque o horário dele não está livre.
+       *[other] { $count } posts mudaram de dia porque os horários deles não estão livres.
+    }
+answer-no-room =
+    { $count ->
+        [one] { $count } post não foi adicionado porque não há horário livre. Adicione horários a uma fila e cole a resposta de novo.
+       *[other] { $count } posts não foram adicionados porque não há horário livre. Adicione horários a uma fila e cole a resposta de novo.
+    }

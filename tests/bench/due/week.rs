@@ -1,25 +1,43 @@
-//! Sendoff's own work for "Plan my week": a persona from a website, three networks, and a model that answers at once.
+//! Sendoff's own work for a week: a persona from a website, three networks, and a writer that answers at once.
 
 use std::time::Instant;
 
-use jiff::Timestamp;
 use serde_json::{Value, json};
 use testkit::Device;
-use testkit::model::ScriptedModel;
 use testkit::sites::Site;
 
 use crate::row;
 
+/// Characters of the extra facts. Ten times as many still fit into one fact.
+const TEXT: usize = 24_000;
+
 pub fn measure() {
-    let weeks = [Site::bakery(), Site::physio(), Site::bikes()].map(|site| week(&site));
+    let weeks = [Site::bakery(), Site::physio(), Site::bikes()].map(|site| week(&site, 0));
     let slowest = |figure: usize| weeks.iter().map(|week| week[figure]).fold(0.0, f64::max);
-    row("plan my week: first draft, slowest of three sites, s", slowest(0), "");
-    row("  all of it, without the model's own time, s", slowest(1), "<= 2");
+    row("a week by rules, slowest of three sites, s", slowest(0), "<= 2");
+    row("  the brief with its contact sheet, and a writer's plan, s", slowest(1), "<= 2");
+    let [usual, large] = [TEXT, 10 * TEXT].map(|characters| week(&Site::bakery(), characters));
+    row("  by rules with ten times the text, times as long", large[0] / usual[0], "<= 10");
+    row("  by a writer with ten times the text, times as long", large[1] / usual[1], "<= 10");
 }
 
-/// Both figures include the start of the process.
-fn week(site: &Site) -> [f64; 2] {
-    let (device, model) = (Device::new(), ScriptedModel::start());
+/// Two photos, four cards and a carousel of five slides.
+fn answer(brief: &Value, quotation: &str) -> Value {
+    let post = |(at, slot): (usize, &Value)| {
+        let mut post = json!({ "slot": slot["local"], "text": format!("{quotation} {}", "☕".repeat(at)), "support": [quotation] });
+        match at {
+            0 | 1 => post["photo"] = brief["photos"][at][0].clone(),
+            2 => post["slides"] = json!(["Ask", "Choose", "Order", "Enjoy"]),
+            _ => post["card"] = json!({ "headline": "Come in. ".repeat(at), "text": "We look forward to it." }),
+        }
+        post
+    };
+    brief["slots"].as_array().unwrap().iter().enumerate().map(post).collect()
+}
+
+/// Both figures include the start of each process.
+fn week(site: &Site, more_text: usize) -> [f64; 2] {
+    let device = Device::new();
     let call = |command: &str, body: Value| device.call(command, body).unwrap();
     call("change_settings", json!({ "settings": { "private_servers": [site.exception()] } }));
     for network in ["instagram", "linkedin", "x"] {
@@ -28,25 +46,21 @@ fn week(site: &Site) -> [f64; 2] {
             json!({ "network": network, "handle": "shop", "url": "", "premium": false, "account": null }),
         );
     }
-    let proposed = call("propose_persona", json!({ "url": site.url() }));
-    call("accept_persona", json!({ "proposal": proposed["proposal"] }));
-    let timed = || {
-        let start = Instant::now();
-        (call("draft_week", json!({})), start.elapsed().as_secs_f64())
-    };
+    let mut proposal = call("propose_persona", json!({ "url": site.url() }))["proposal"].take();
+    let section = |number: usize| format!("# Loaf {number}\nOur loaf {number} is baked on stone, and costs £{}.20.\n", number % 9 + 1);
+    let text: String = (0..more_text / section(1_000).len()).map(section).collect();
+    proposal["facts"].as_array_mut().unwrap().push(json!({ "title": "Loaves", "text": text }));
+    call("accept_persona", json!({ "proposal": proposal }));
 
-    let began = testkit::scripted::now();
-    let (planned, planning) = timed();
-    assert_eq!(planned["added"].as_array().unwrap().len(), 7, "{planned}");
-    let created = call("get_post", json!({ "post": planned["added"][0] }))["post"]["created_at"].take();
-    let first = serde_json::from_value::<Timestamp>(created).unwrap().duration_since(began).as_secs_f64();
+    let start = Instant::now();
+    let planned = call("draft_week", json!({}));
+    let by_rules = start.elapsed().as_secs_f64();
+    call("discard_planned_drafts", json!({ "posts": planned["added"] }));
 
-    // the answers can be scripted only once the topics are known
-    call("choose_model", json!({ "url": model.url(), "model": "tiny" }));
-    for draft in call("list_planned_drafts", json!({}))["drafts"].as_array().unwrap() {
-        model.will_say(&[draft["text"].as_str().unwrap()]);
-    }
-    let (written, writing) = timed();
-    assert_eq!(written["written"], 7, "{written}");
-    [first, planning + writing]
+    let start = Instant::now();
+    let brief = call("get_week_brief", json!({ "contact_sheet": true }));
+    let answer = answer(&brief, proposal["description"].as_str().unwrap());
+    let imported = call("import_week_plan", json!({ "text": answer.to_string() }));
+    assert_eq!(imported["added"].as_array().unwrap().len(), 7, "{imported}");
+    [by_rules, start.elapsed().as_secs_f64()]
 }

@@ -15,6 +15,7 @@ mod suggestions;
 mod text_models;
 mod voice;
 mod website;
+mod week_brief;
 pub mod week_plan;
 
 use std::sync::Arc;

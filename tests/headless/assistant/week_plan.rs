@@ -22,7 +22,7 @@ const MENU: &str = "# Seeded rye\nOur seeded rye costs £5.20. It is dense and m
     # Harvest supper\nA long table with soup and cider on 3 October 2020.\n\n\
     # Cookies\nThis website uses cookies to measure visits and improve your experience.";
 
-fn list(value: &Value) -> &[Value] {
+pub fn list(value: &Value) -> &[Value] {
     value.as_array().unwrap()
 }
 
@@ -49,7 +49,7 @@ pub fn set_up(program: &impl Program, networks: &[&str]) -> Value {
     persona
 }
 
-fn next_week() -> jiff::civil::Date {
+pub fn next_week() -> jiff::civil::Date {
     testkit::scripted::now().to_zoned(jiff::tz::TimeZone::UTC).date() + 7.days()
 }
 
@@ -58,16 +58,16 @@ pub fn plan(program: &impl Program) -> Value {
     ask(program, "draft_week", json!({ "from": next_week() }))
 }
 
-fn schedule(program: &impl Program, drafts: &[Value]) -> Value {
+pub fn schedule(program: &impl Program, drafts: &[Value]) -> Value {
     let seen: Value = drafts.iter().map(|draft| json!({ "post": draft["post"], "seen": draft["seen"] })).collect();
     ask(program, "schedule_planned_drafts", json!({ "drafts": seen }))
 }
 
-fn stored(program: &impl Program, draft: &Value) -> Value {
+pub fn stored(program: &impl Program, draft: &Value) -> Value {
     ask(program, "get_post", json!({ "post": draft["post"] }))["post"].take()
 }
 
-fn edit(program: &impl Program, draft: &Value, text: &str) {
+pub fn edit(program: &impl Program, draft: &Value, text: &str) {
     let mut post = stored(program, draft);
     post["draft"]["base"]["parts"][0]["text"] = json!(text);
     ask(program, "edit_draft", json!({ "post": draft["post"], "read": post["version"], "draft": post["draft"] }));
@@ -312,7 +312,8 @@ fn a_new_article_is_planned_once_with_its_link() {
     let old = item("Last year’s tour", &format!("{link}/old"), now - SignedDuration::from_hours(400 * 24));
     let items = item("How to oil a chain", &link, now) + &old;
     site.put(&feed, 200, format!("<feed xmlns=\"http://www.w3.org/2005/Atom\"><title>News</title>{items}</feed>"));
-    let articles = |topics: Vec<Value>| Vec::from_iter(topics.into_iter().filter(|link| link != ""));
+    let articles =
+        |topics: Vec<Value>| Vec::from_iter(topics.into_iter().filter(|link| link.to_string().contains("chains")));
     let outline = || {
         let plan = scene.ask("plan_week", json!({ "outline_only": true }));
         articles(list(&plan["posts"]).iter().map(|post| post["request"]["source"]["link"].clone()).collect())

@@ -256,6 +256,8 @@ impl Scene {
                 "draft_week",
                 json!({ "persona": NOBODY, "accounts": [NOBODY], "from": "2030-01-07", "write_only": false }),
             ),
+            ("get_week_brief", json!({ "persona": NOBODY, "accounts": [NOBODY], "from": "2030-01-07", "contact_sheet": true })),
+            ("import_week_plan", json!({ "persona": NOBODY, "text": "T", "accounts": [NOBODY], "model": "M" })),
             ("cancel_draft_week", json!({ "persona": NOBODY })),
             ("list_planned_drafts", json!({ "persona": NOBODY })),
             ("keep_planned_draft", json!({ "post": NOBODY, "kept": true })),

@@ -28,7 +28,7 @@ const TOPICS: &[(&str, &[&str])] = &[
     ("Accounts", &["accounts", "connection_check", "services", "network", "organisation_apps", "media_host"]),
     ("Personas and facts", &["personas", "website", "owners", "audiences", "facts"]),
     ("Inbox", &["inbox", "replies", "bursts", "inbox_insights"]),
-    ("Assistant", &["assistant", "week_plan", "ask", "models", "model_setup"]),
+    ("Assistant", &["assistant", "week_plan", "week_brief", "ask", "models", "model_setup"]),
     ("Insights and reports", &["analytics", "insights", "reports", "metrics_import"]),
     ("Trends and listening", &["trends", "recommendations", "listening"]),
     ("Automations", &["automations"]),

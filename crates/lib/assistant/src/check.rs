@@ -77,7 +77,7 @@ pub fn judge(brief: &Brief, target: &Target<'_>, raw: &str, cut_off: bool, earli
     Judged { parts, problems, warnings: changes.warnings, checked: [vec![Check::Form], changes.checked].concat() }
 }
 
-fn is_garbled(brief: &Brief, answer: &str) -> bool {
+pub(crate) fn is_garbled(brief: &Brief, answer: &str) -> bool {
     let (lower, original) = (answer.to_lowercase(), brief.text.to_lowercase());
     let is_new = |piece: &str| lower.contains(piece) && !original.contains(piece);
     // most networks show HTML and Markdown links as they are typed
@@ -96,7 +96,7 @@ fn is_garbled(brief: &Brief, answer: &str) -> bool {
     has_markup || has_placeholder || is_new("you write as:") || is_new("be sure to mention") || echoes || loops
 }
 
-fn wrong_language(brief: &Brief, answer: &str) -> Option<Problem> {
+pub(crate) fn wrong_language(brief: &Brief, answer: &str) -> Option<Problem> {
     let (expected, found) = (brief.language?, (brief.detect_language)(answer)?);
     let is_norwegian = [expected, found].iter().all(|code| ["no", "nb", "nn"].contains(&code.as_str()));
     (expected != found && !is_norwegian).then_some(Problem::Language { expected, found })

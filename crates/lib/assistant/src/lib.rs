@@ -10,6 +10,7 @@ pub mod catalogue;
 mod changes;
 mod chat;
 pub mod check;
+mod context;
 pub mod download;
 mod endpoint;
 mod error;
@@ -25,6 +26,7 @@ pub mod servers;
 mod thinking;
 pub mod tool_calls;
 pub mod voice;
+pub mod week;
 pub mod week_plan;
 mod words;
 

@@ -95,6 +95,7 @@ pub mod vault;
 pub mod video_editor;
 pub mod videos;
 pub mod website;
+pub mod week_brief;
 pub mod week_plan;
 pub mod white_label;
 pub mod zones;

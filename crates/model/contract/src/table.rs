@@ -132,6 +132,8 @@ macro_rules! commands {
             assistant::PlanWeek => assistant::WeekPlan, "plan_week", Writes[];
             assistant::AcceptPlannedPost => assistant::PlannedPostAccepted, "accept_planned_post", Writes[Posts, Jobs, Ideas];
             week_plan::DraftWeek => week_plan::WeekDrafted, "draft_week", Writes[Posts, Documents, Ideas, Media];
+            week_brief::GetWeekBrief => week_brief::WeekBrief, "get_week_brief", Reads[Posts, Documents, Personas, Accounts, Queues, Ideas, Media];
+            week_brief::ImportWeekPlan => week_brief::WeekImported, "import_week_plan", Writes[Posts, Documents, Ideas, Media];
             week_plan::CancelDraftWeek => (), "cancel_draft_week", Writes[];
             week_plan::ListPlannedDrafts => week_plan::PlannedDrafts, "list_planned_drafts", Reads[Posts, Documents, Personas, Accounts];
             week_plan::KeepPlannedDraft => program::Saved, "keep_planned_draft", Writes[Documents];

@@ -77,6 +77,7 @@ impl Reply {
 
 #[derive(Debug, Default)]
 struct State {
+    context: Option<u32>,
     replies: VecDeque<Reply>,
     requests: Vec<Request>,
     hang_ups: usize,
@@ -109,6 +110,11 @@ impl ScriptedModel {
         self.state.lock().unwrap().replies.extend(replies);
     }
 
+    /// By default its models have Ollama's 4,096 tokens, which is too few for a week's brief.
+    pub fn set_context(&self, tokens: u32) {
+        self.state.lock().unwrap().context = Some(tokens);
+    }
+
     pub fn will_say(&self, texts: &[&str]) {
         self.will(texts.iter().map(|text| Reply::text(text)));
     }
@@ -137,6 +143,11 @@ fn exchange(request: &Request, mut stream: TcpStream, state: &Mutex<State>) -> O
         "/api/tags" => listing(
             json!({ "models": [{ "name": "relayed", "remote_host": "https://cloud.example" }, { "name": "tiny" }] }),
         ),
+        "/api/ps" => listing(json!({ "models": [] })),
+        "/api/show" => {
+            let context = state.lock().unwrap().context;
+            listing(json!({ "parameters": context.map(|tokens| format!("num_ctx {tokens}")) }))
+        }
         _ => {
             let mut state = state.lock().unwrap();
             state.requests.push(request.clone());

@@ -41,7 +41,7 @@ pub async fn has_model(engine: &Engine, persona: Option<PersonaId>) -> bool {
     allowed_choice(engine, persona).await.is_ok()
 }
 
-async fn is_local_only(engine: &Engine, persona: Option<PersonaId>) -> Result<bool, ApiError> {
+pub(super) async fn is_local_only(engine: &Engine, persona: Option<PersonaId>) -> Result<bool, ApiError> {
     let policies = engine.documents::<ModelPolicy>().await?;
     Ok(policies.iter().any(|policy| policy.text.local_only && policy.text.persona.is_none_or(|of| Some(of) == persona)))
 }

@@ -48,13 +48,7 @@ impl Writer {
         accounts: &[AccountId],
         preferences: Preferences,
     ) -> Result<Self, ApiError> {
-        let mut request = SuggestText { task: Task::Draft, persona, accounts: accounts.to_vec(), ..Default::default() };
-        if let Some(persona) = persona {
-            let audiences = engine.documents::<Audience>().await?;
-            request.audience = audiences.iter().find(|one| one.text.personas.contains(&persona)).map(|one| one.id);
-            request.link_tags = brief::persona(engine, persona).await?.link_tags;
-        }
-        let mut prepared = Box::pin(brief::prepare(engine, request)).await?;
+        let mut prepared = prepare(engine, persona, accounts).await?;
         let posts = voice::posts_of(engine, persona).await?;
         let own: Vec<&str> = posts.iter().filter(|post| post.is_example()).map(|post| post.text.as_str()).collect();
         let brief = &mut prepared.brief;
@@ -103,6 +97,21 @@ impl Writer {
         let written = finished(&assignment, assignment.own_words());
         Ok(if written.text.is_empty() { Written { problems, ..written } } else { written })
     }
+}
+
+/// The persona's voice, audience and accounts, without material.
+pub(super) async fn prepare(
+    engine: &Engine,
+    persona: Option<PersonaId>,
+    accounts: &[AccountId],
+) -> Result<Prepared, ApiError> {
+    let mut request = SuggestText { task: Task::Draft, persona, accounts: accounts.to_vec(), ..Default::default() };
+    if let Some(persona) = persona {
+        let audiences = engine.documents::<Audience>().await?;
+        request.audience = audiences.iter().find(|one| one.text.personas.contains(&persona)).map(|one| one.id);
+        request.link_tags = brief::persona(engine, persona).await?.link_tags;
+    }
+    Box::pin(brief::prepare(engine, request)).await
 }
 
 fn finished(assignment: &Assignment<'_>, body: Option<String>) -> Written {

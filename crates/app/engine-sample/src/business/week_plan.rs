@@ -32,6 +32,8 @@ struct Planned {
     title: Both,
     origin: Both,
     reason: Both,
+    /// The source's words.
+    support: Both,
     text: Both,
 }
 
@@ -39,24 +41,31 @@ struct Planned {
 const WEEK: [Planned; 7] = [
     Planned { kind: Trend, photos: &[PourOver], edited: false, title: ["Pour-over at the bar", "Filterkaffee an der Theke"], origin: super::trends::RISING,
         reason: ["It’s rising, and it fits “Home brewers”.", "Das Thema steigt und passt zu „Kaffeefans zu Hause“."],
+        support: ["Pour-over is back: why cafés are brewing by hand again", "Filterkaffee ist zurück: warum Cafés wieder von Hand aufgießen"],
         text: ["Everyone is talking about pour-over. Order one at the bar and watch how we make it. Questions are welcome.", "Alle reden über Filterkaffee. Bestell einen an der Theke und schau uns beim Aufgießen zu. Fragen sind erwünscht."] },
     Planned { kind: Fact, photos: &[], edited: false, title: ["Huila", "Huila"], origin: ["prices.csv", "Preise.csv"],
         reason: ["No post has named its price yet.", "Noch kein Beitrag hat den Preis genannt."],
+        support: ["Huila | 250 g | £10.50", "Huila | 250 g | 11,90 €"],
         text: ["Take our Huila home: £10.50 for 250 g. We’ll grind it for your brewer if you ask.", "Unser Huila für zu Hause: 11,90 € für 250 g. Auf Wunsch mahlen wir ihn passend für deine Kanne."] },
     Planned { kind: Campaign, photos: &[Farm], edited: true, title: ["From Luz’s farm", "Von der Finca"], origin: ["From farm to cup", "Von der Finca in die Tasse"],
         reason: ["The campaign is in its last week.", "Die Kampagne läuft in ihrer letzten Woche."],
+        support: ["Luz Marina and her neighbours pick each cherry by hand, on a steep hillside in Huila.", "Luz Marina und ihre Nachbarn pflücken jede Kirsche von Hand, an einem steilen Hang in Huila."],
         text: ["Your morning cup starts on a steep hillside in Huila, where Luz Marina and her neighbours pick each cherry by hand.", "Deine erste Tasse beginnt an einem steilen Hang in Huila. Dort pflücken Luz Marina und ihre Nachbarn jede Kirsche von Hand."] },
     Planned { kind: Audience, photos: &[Cups], edited: true, title: ["Espresso at home", "Espresso zu Hause"], origin: ["Espresso", "Espresso"],
         reason: ["It’s one of the topics of “Home brewers”.", "Es ist eines der Themen von „Kaffeefans zu Hause“."],
+        support: ["Warm the cup before you pull the shot.", "Wärme die Tasse vor, bevor der Espresso läuft."],
         text: ["What’s the one thing that made your espresso at home better? For us, it was warming the cup.", "Was hat deinen Espresso zu Hause am meisten verbessert? Bei uns war es die vorgewärmte Tasse."] },
     Planned { kind: TopPost, photos: &[Iced], edited: false, title: ["Coffee ice cubes", "Eiswürfel aus Kaffee"], origin: ["Cold brew at home", "Cold Brew daheim"],
         reason: ["It follows up on a post that did well.", "Er knüpft an einen erfolgreichen Beitrag an."],
+        support: ["Cold brew needs no gear: 70 g of coarse coffee, a litre of water and one night in the fridge.", "Cold Brew braucht keine Geräte: 70 g grober Kaffee, ein Liter Wasser, eine Nacht im Kühlschrank."],
         text: ["Made too much cold brew? Freeze it in an ice cube tray. Your next glass stays cold and never gets watery.", "Zu viel Cold Brew angesetzt? Frier ihn als Eiswürfel ein. So bleibt das nächste Glas kalt und wird nicht wässrig."] },
     Planned { kind: Article, photos: &[Beans], edited: true, title: ["How to store beans", "Bohnen richtig lagern"], origin: ["How to store beans", "Bohnen richtig lagern"],
         reason: ["It’s new on your blog.", "Der Artikel ist neu im Blog."],
+        support: ["Air, light and heat steal flavour, so keep your beans in their bag and not in a jar.", "Luft, Licht und Wärme kosten Aroma. Lass die Bohnen deshalb im Beutel und nicht im Glas."],
         text: ["Air, light and heat steal flavour. Our new guide shows where beans keep best, and why the bag beats the jar.", "Luft, Licht und Wärme kosten Aroma. Unser neuer Ratgeber zeigt, wo Bohnen am besten halten und warum der Beutel das Glas schlägt."] },
     Planned { kind: Fact, photos: &[Shop], edited: false, title: ["Sunday hours", "Sonntags geöffnet"], origin: ["Opening hours", "Öffnungszeiten"],
         reason: ["No recent post mentions them.", "Kein Beitrag der letzten Zeit nennt sie."],
+        support: ["Sunday: 10 am to 4 pm", "Sonntag: 10 bis 16 Uhr"],
         text: ["Did you know we’re open on Sunday? From 10 am to 4 pm, with the window seat and no hurry.", "Wusstest du, dass wir auch am Sonntag da sind? Von 10 bis 16 Uhr, mit Fensterplatz und ohne Eile."] },
 ];
 
@@ -79,7 +88,7 @@ impl Builder {
         if planned.edited {
             proposed.base.parts.iter_mut().for_each(|part| part.text.push_str(" ☕✨"));
         }
-        let source = Source { title: self.text(planned.title), text: self.text(planned.text), link: String::new() };
+        let source = Source { title: self.text(planned.title), text: self.text(planned.support), link: String::new() };
         let (origin, reason) = (self.text(planned.origin), self.text(planned.reason));
         let proposal = Proposal {
             topic: Topic { kind: planned.kind, source, origin, reason, ..Topic::default() },

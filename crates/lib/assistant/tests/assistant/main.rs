@@ -5,4 +5,6 @@ mod clean_up;
 mod planned;
 mod retries;
 mod voice;
+mod week_answers;
+mod week_checks;
 mod week_plan;

@@ -124,6 +124,8 @@ const FOLLOWING: &[&str] = &[
     video_editor::SaveCaptionFile::NAME,
     videos::EncodeVideo::NAME,
     videos::FinishVideo::NAME,
+    week_brief::GetWeekBrief::NAME,
+    week_brief::ImportWeekPlan::NAME,
     week_plan::CancelDraftWeek::NAME,
     week_plan::DraftWeek::NAME,
     week_plan::ForgetPlanLessons::NAME,

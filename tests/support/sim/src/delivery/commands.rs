@@ -49,7 +49,7 @@ pub const UNRELATED: &str = "
     edit_comment delete_comment resolve_comment dismiss_reply_burst create_automation_webhook draft_reply
     read_card save_contact delete_contact save_snippet delete_snippet draft_template save_entry delete_entry
     set_idea_day draft_week cancel_draft_week keep_planned_draft move_planned_draft replace_planned_draft
-    discard_planned_drafts forget_plan_lessons
+    discard_planned_drafts forget_plan_lessons import_week_plan
     save_idea move_idea delete_idea draft_idea save_column move_column delete_column save_search delete_search
     run_searches add_competitor delete_competitor collect_competitors add_catalogue remove_catalogue
     refresh_catalogues save_trend_source delete_trend_source check_trends mute_topic set_trend_retention

@@ -1,10 +1,11 @@
-//! `draft_week`: first a draft for each slot, which takes no model, and then the model's texts one by one.
+//! `draft_week`: a capable model plans the week. Otherwise rules make the drafts, and a small model rewords them one by one.
 
 use std::collections::VecDeque;
 use std::ops::Range;
 
 use contract::ApiError;
 use contract::models::ModelFault;
+use contract::week_brief::WeekImported;
 use contract::week_plan::{DraftWeek, Shortfall, Topic, WeekDrafted};
 use domain::id::{AccountId, MediaId, PersonaId, PostId};
 use domain::job::plus;
@@ -15,9 +16,9 @@ use jiff::Timestamp;
 use tokio::sync::Mutex;
 
 use super::runs::{Cancellation, Progress, Run};
-use super::slots::Slot;
+use super::slots::{Place, Slot};
 use super::stored::{self, Entry};
-use super::{DAY_S, Planner, persona_of, proposal, slots};
+use super::{DAY_S, Planner, brief, capable, check_accounts, persona_of, proposal, slots};
 use crate::ai::State;
 use crate::ai::model::Model;
 use crate::ai::writer::{Writer, Written};
@@ -26,9 +27,7 @@ use crate::ai::writer::{Writer, Written};
 async fn draft_week(call: &Call, command: DraftWeek) -> Result<WeekDrafted, ApiError> {
     let (engine, persona) = (&*call.engine, persona_of(call, command.persona).await?);
     let call = &call.for_persona(Some(persona)).await?;
-    if let Some(account) = command.accounts.iter().find(|account| !call.has_account(**account)) {
-        return Err(Reject::AccountOfOtherPersona { account: *account }.into());
-    }
+    check_accounts(call, &command.accounts)?;
     let week = slots::week(engine, command.from)?;
     let run = Run::of(engine, persona);
     let cancellation = run.cancellation();
@@ -36,12 +35,18 @@ async fn draft_week(call: &Call, command: DraftWeek) -> Result<WeekDrafted, ApiE
     let progress = run.start(engine, persona);
     let drafting = Drafting { call, persona, progress: &progress, cancellation: &cancellation };
     let mut result = WeekDrafted::default();
-    if !command.write_only {
+    let mut model = None;
+    let planned = drafting.plan(&command, &week, &mut model, &mut result).await;
+    if !command.write_only && !matches!(planned, Ok(true)) {
         let _choosing = run.choosing.lock().await;
         (result.added, result.shortfall) = drafting.fill(&command.accounts, &week).await?;
-        progress.report(|progress| progress.shortfall = result.shortfall);
     }
-    result.stopped = drafting.write(&mut result.written).await.err();
+    progress.report(|progress| progress.shortfall = result.shortfall);
+    result.stopped = match planned {
+        Ok(true) => None,
+        Ok(false) => drafting.write(model, &mut result.written).await.err(),
+        Err(error) => Some(error),
+    };
     progress.report(|progress| progress.stopped.clone_from(&result.stopped));
     Ok(result)
 }
@@ -60,16 +65,56 @@ struct Drafting<'a> {
 }
 
 impl Drafting<'_> {
+    /// Has a capable model plan the free slots and those of unwritten drafts. Returns whether it did, and leaves `model` open.
+    #[boxed::boxed]
+    async fn plan(
+        &self,
+        command: &DraftWeek,
+        days: &Range<Timestamp>,
+        model: &mut Option<Model>,
+        result: &mut WeekDrafted,
+    ) -> Result<bool, ApiError> {
+        let (engine, persona) = (&*self.call.engine, Some(self.persona));
+        if !capable::may_plan(engine).await? {
+            return Ok(false);
+        }
+        let planner = Planner::new(self.call, persona, &command.accounts, days.start).await?;
+        let candidates = planner.candidates(planner.first_day()).await?;
+        let days = if command.write_only { engine.now()..plus(engine.now(), 21 * DAY_S) } else { days.clone() };
+        let mut places = planner.places(&days, &candidates, Entry::is_unwritten).await?;
+        places.retain(|place| place.entry.is_some() || !command.write_only);
+        places.truncate(brief::SLOTS_MAX);
+        if places.is_empty() {
+            return Ok(false);
+        }
+        let week = planner.week(&places, candidates).await?.for_writer();
+        let job = State::of(engine).jobs.begin(None)?;
+        let model =
+            model.insert(self.cancellation.run(Box::pin(job.run(Box::pin(Model::open(engine, persona))))).await?);
+        let Some((week, placed)) = self.cancellation.run(planner.ask_for_plan(model, week, &places)).await? else {
+            return Ok(false);
+        };
+        let (run, mut stored) = (Run::of(engine, self.persona), WeekImported::default());
+        let is_filled =
+            |place: &Place| place.entry.is_some() || placed.iter().any(|(one, ..)| one.slot.at == place.slot.at);
+        result.shortfall = (!places.iter().all(is_filled)).then_some(Shortfall::NoTopics);
+        let _choosing = run.choosing.lock().await;
+        planner.store(&week, placed, &model.name, None, &mut stored).await?;
+        result.written = u32::try_from(stored.added.len()).unwrap_or(u32::MAX);
+        stored.added.retain(|post| planner.history.iter().all(|entry| entry.post.id != *post));
+        result.added = stored.added;
+        Ok(true)
+    }
+
     #[boxed::boxed]
     async fn fill(
         &self,
         accounts: &[AccountId],
         week: &Range<Timestamp>,
     ) -> Result<(Vec<PostId>, Option<Shortfall>), ApiError> {
-        let engine = &*self.call.engine;
         let mut planner = Planner::new(self.call, Some(self.persona), accounts, week.start).await?;
         let mut slots = planner.free_slots(week).await?;
-        let candidates = planner.candidates(slots::zone(engine).to_datetime(week.start).date()).await?;
+        let candidates = planner.candidates(planner.first_day()).await?;
         planner.make_room(&mut slots, &candidates, week);
         if slots.is_empty() {
             return Ok((Vec::new(), Some(Shortfall::NoFreeSlots)));
@@ -102,7 +147,7 @@ impl Drafting<'_> {
             let post = stored::next_id(engine, self.persona, slot.at).await?;
             let written = writer.plain(&topic);
             let drafted = planner.draft(topic, written, photo, &slot.accounts).await?;
-            if stored::add(engine, post, slot.when, drafted).await? {
+            if stored::add(engine, post, slot.when, drafted).await?.is_some() {
                 added.push((slot.at, post));
                 self.progress.report(|_| ());
             }
@@ -112,7 +157,7 @@ impl Drafting<'_> {
 
     /// Has the model write each unwritten draft, the soonest first, and counts those that it wrote.
     #[boxed::boxed]
-    async fn write(&self, count: &mut u32) -> Result<(), ApiError> {
+    async fn write(&self, model: Option<Model>, count: &mut u32) -> Result<(), ApiError> {
         let (engine, persona) = (&*self.call.engine, Some(self.persona));
         if self.cancellation.is_cancelled() {
             return Err(ModelFault::Cancelled.into());
@@ -124,7 +169,10 @@ impl Drafting<'_> {
         }
         let job = State::of(engine).jobs.begin(None)?;
         self.progress.report(|progress| progress.total = u32::try_from(unwritten.len()).unwrap_or(u32::MAX));
-        let model = self.cancellation.run(Box::pin(job.run(Box::pin(Model::open(engine, persona))))).await?;
+        let model = match model {
+            Some(model) => model,
+            None => self.cancellation.run(Box::pin(job.run(Box::pin(Model::open(engine, persona))))).await?,
+        };
         let mut accounts: Vec<AccountId> = unwritten.iter().flat_map(Entry::accounts).collect();
         accounts.sort_unstable();
         accounts.dedup();

@@ -10,6 +10,7 @@ use contract::week_plan::{
 };
 use domain::document::audience::Audience;
 use domain::document::plan_memory::PlanMemory;
+use domain::document::planned_draft::Proposal;
 use domain::id::PersonaId;
 use domain::job::plus;
 use engine_core::dispatch::{Call, handler};
@@ -49,7 +50,12 @@ pub(super) async fn learned(
     for (entry, text, is_edited) in &entries {
         let (planned_at, proposal, post) = (entry.planned_at, &entry.proposal, &entry.post);
         let mut titles = BTreeSet::from([&proposal.topic.source.title]);
-        let replaced = entry.planned.proposals.iter().filter(|earlier| titles.insert(&earlier.topic.source.title));
+        // a writer's plan replaces the rules' drafts and its own doubtful ones, which is no decision of the user's
+        let was_offered = |earlier: &&Proposal| {
+            earlier.problems.is_empty() && (!earlier.model.is_empty() || proposal.model.is_empty())
+        };
+        let replaced = entry.planned.proposals.iter().filter(was_offered);
+        let replaced = replaced.filter(|earlier| titles.insert(&earlier.topic.source.title));
         for proposal in replaced.chain(entry.is_discarded().then_some(proposal)) {
             decisions.push(Decision { planned_at, proposal, kept: None });
             counts.discarded += 1;

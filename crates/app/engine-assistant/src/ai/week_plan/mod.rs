@@ -1,7 +1,12 @@
-//! "Plan my week" as drafts in the calendar (ADR 187). The choices are in `assistant::week_plan`, and the texts come from the writer.
+//! "Plan my week" as drafts in the calendar (ADR 187). A capable model plans from a brief (`assistant::week`).
+//! Without one, rules choose the topics (`assistant::week_plan`).
 
+mod brief;
+mod capable;
 mod commands;
+mod compose;
 mod fill;
+mod import;
 mod lessons;
 mod pictures;
 mod replace;
@@ -11,27 +16,29 @@ mod slots;
 mod sources;
 mod stored;
 
-use assistant::week_plan::preferences;
+use assistant::week_plan::{format_of, preferences};
 use contract::ApiError;
 use contract::week_plan::{Lesson, Topic, TopicKind};
 use domain::account::Account;
 use domain::document::audience::Audience;
 use domain::document::campaign::Campaign;
-use domain::document::planned_draft::{PictureKind, Proposal};
+use domain::document::planned_draft::{Format, PictureKind, Proposal};
 use domain::document::website::Website;
 use domain::id::{AccountId, MediaId, PersonaId};
 use domain::job::{DAY_S, plus};
 use domain::network::options::{self, OptionProblem};
 use domain::post::{Content, Draft, Post, Target};
 use domain::text::Rule;
-use domain::{Key, Record};
+use domain::{Key, Record, Reject};
 use engine_core::dispatch::Call;
+use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use engine_planning::campaigns::tag_for_campaign;
 use engine_planning::ideas::draft_of;
 use jiff::Timestamp;
 use jiff::civil::Date;
 
+pub use self::import::import_plan;
 use self::pictures::Library;
 use self::stored::Entry;
 use super::model::Model;
@@ -137,6 +144,16 @@ impl Planner {
         if written.text.trim().is_empty() {
             (topic.needs_writing, written.text) = (true, starting_text(&topic));
         }
+        let mut draft = self.empty_draft(&topic, only).await?;
+        self.label(&mut draft, format_of(&topic, &self.language));
+        self.set_text(&mut draft, &written);
+        let picture = self.add_picture(&mut draft, &topic, photo, &written.headline).await;
+        let proposal = proposal(&draft, topic, written, picture);
+        Ok((draft, proposal))
+    }
+
+    /// With the topic's title and labels. With `only`, it goes to no other accounts.
+    async fn empty_draft(&self, topic: &Topic, only: &[AccountId]) -> Result<Draft, ApiError> {
         let mut draft = Draft { title: topic.source.title.clone(), ..self.blank.clone() };
         draft.targets.retain(|target| only.is_empty() || only.contains(&target.account));
         let engine = &self.call.engine;
@@ -149,17 +166,24 @@ impl Planner {
             draft.labels.extend(engine.document::<Campaign>(campaign).await?.map(|campaign| campaign.text.label));
         }
         tag_for_campaign(engine, None, &mut draft).await?;
-        self.set_text(&mut draft, &written);
-        let picture = self.add_picture(&mut draft, &topic, photo, &written.headline).await;
-        let proposal = proposal(&draft, topic, written, picture);
-        Ok((draft, proposal))
+        Ok(draft)
+    }
+
+    fn label(&self, draft: &mut Draft, format: Option<Format>) {
+        let format = format.filter(|_| draft.labels.len() < Draft::LABELS_MAX - 1);
+        draft.labels.extend(format.map(|format| format_name(&self.call.engine, format).to_owned()));
     }
 
     /// Replaces the text for each account, keeps the pictures, and marks the draft if a model wrote it.
     fn set_text(&self, draft: &mut Draft, written: &Written) {
+        let is_carousel = draft.labels.contains(format_name(&self.call.engine, Format::Steps));
         let set = |content: &mut Content, text: &str| {
             if let Some(part) = content.parts.first_mut() {
                 text.clone_into(&mut part.text);
+            }
+            // only a carousel's thread says more than the text
+            if !is_carousel {
+                content.parts.truncate(1);
             }
         };
         set(&mut draft.base, &written.text);
@@ -237,6 +261,31 @@ pub(super) async fn persona_of(call: &Call, named: Option<PersonaId>) -> Result<
     match personas.as_slice() {
         [only] => Ok(only.id),
         _ => Err(bad_request("Name the `persona` to plan for.")),
+    }
+}
+
+fn check_accounts(call: &Call, accounts: &[AccountId]) -> Result<(), ApiError> {
+    match accounts.iter().find(|account| !call.has_account(**account)) {
+        Some(account) => Err(Reject::AccountOfOtherPersona { account: *account }.into()),
+        None => Ok(()),
+    }
+}
+
+/// The label of a format's drafts.
+fn format_name(engine: &Engine, format: Format) -> &'static str {
+    let t = engine.texts().week_plan;
+    match format {
+        Format::Offer => t.format_offer(),
+        Format::Answer => t.format_answer(),
+        Format::Person => t.format_person(),
+        Format::Quotation => t.format_quotation(),
+        Format::Event => t.format_event(),
+        Format::Reminder => t.format_reminder(),
+        Format::Steps => t.format_steps(),
+        Format::Poll => t.format_poll(),
+        Format::BehindTheScenes => t.format_behind_the_scenes(),
+        Format::Season => t.format_season(),
+        _ => t.format_tip(),
     }
 }
 

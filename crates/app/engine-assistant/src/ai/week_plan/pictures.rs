@@ -31,7 +31,7 @@ const SIDE_MIN: u32 = 300;
 pub(super) struct Library(Photos);
 
 impl Library {
-    /// The persona's photos that have alt text, apart from logos, cards, and those `in_use` or copied there.
+    /// Those of the persona's [`photos`] that are free.
     #[boxed::boxed]
     pub(super) async fn read(
         call: &Call,
@@ -40,7 +40,7 @@ impl Library {
         language: &str,
     ) -> Result<Self, ApiError> {
         let mut files = photos(call, website, in_use).await?;
-        files.retain(|(file, is_free)| *is_free && !file.alt.trim().is_empty());
+        files.retain(|(_, is_free)| *is_free);
         let files = files.into_iter().map(|(file, _)| file);
         let photo = |file: Media| {
             let name = file.name.rsplit_once('.').map_or(file.name.as_str(), |(name, _)| name).replace(['-', '_'], " ");
@@ -49,7 +49,9 @@ impl Library {
             Photo { media: file.id, description: format!("{}\n{name}\n{}", file.alt, file.tags.join(", ")), context }
         };
         let (photos, language) = (Vec::from_iter(files.map(photo)), language.to_owned());
-        Ok(Self(blocking(move || Photos::new(&photos, &language)).await?))
+        let mut photos = blocking(move || Photos::new(&photos, &language)).await?;
+        website.photos.iter().for_each(|photo| photos.set_page(photo.media, &photo.page));
+        Ok(Self(photos))
     }
 }
 
@@ -109,7 +111,11 @@ impl Planner {
 
     /// The library's photo for this topic, which no later topic gets.
     pub(super) fn take_photo(&mut self, topic: &Topic) -> Option<MediaId> {
-        let photo = self.library.0.best(&topic.source).filter(|_| !self.avoids(PictureKind::Photo))?;
+        let photos = &self.library.0;
+        let photo = photos
+            .best(&topic.source)
+            .or_else(|| photos.general(topic))
+            .filter(|_| !self.avoids(PictureKind::Photo))?;
         self.library.0.remove(photo);
         Some(photo)
     }
@@ -140,14 +146,26 @@ impl Planner {
         Some(PictureKind::Card)
     }
 
+    pub(super) async fn idea_photo(&self, topic: &Topic) -> Result<Option<MediaId>, ApiError> {
+        let Some(idea) = topic.idea else { return Ok(None) };
+        Ok(self.call.engine.document::<IdeaPhoto>(IdeaPhoto::id(idea)).await?.and_then(|photo| photo.text.media))
+    }
+
     /// An idea's own photo comes before `fitting`.
     async fn add_photo(&self, draft: &mut Draft, topic: &Topic, fitting: Option<MediaId>) -> Result<bool, ApiError> {
-        let engine = &*self.call.engine;
-        let of_idea = match topic.idea {
-            Some(idea) => engine.document::<IdeaPhoto>(IdeaPhoto::id(idea)).await?.and_then(|photo| photo.text.media),
-            None => None,
-        };
-        let Some(id) = of_idea.or(fitting) else { return Ok(false) };
+        self.show_photo(draft, self.idea_photo(topic).await?.or(fitting), "", &topic.source.title).await
+    }
+
+    /// Adds it in a shape that every account takes. Its alt text is `alt`, or the library's, or else `title`.
+    #[boxed::boxed]
+    pub(super) async fn show_photo(
+        &self,
+        draft: &mut Draft,
+        photo: Option<MediaId>,
+        alt: &str,
+        title: &str,
+    ) -> Result<bool, ApiError> {
+        let (engine, Some(id)) = (&*self.call.engine, photo) else { return Ok(false) };
         let Some(photo) = engine.store.media(&[id]).await.map_err(|error| storage(&error))?.pop() else {
             return Ok(false);
         };
@@ -160,7 +178,8 @@ impl Planner {
             Ok(Some(plan)) => self.call.run(FitImage { media: id, fit: plan.fit }).await?.media.id,
             Err(_) => return Ok(false),
         };
-        let image = Image { media, alt: shortened(&photo.alt, room) };
+        let alt = [alt, photo.alt.trim()].into_iter().find(|alt| !alt.is_empty()).unwrap_or(title);
+        let image = Image { media, alt: shortened(alt, room) };
         let variants = draft.targets.iter_mut().filter_map(|target| target.variant.as_mut());
         for part in variants.chain([&mut draft.base]).filter_map(|content| content.parts.first_mut()) {
             part.images.push(image.clone());

@@ -3,14 +3,17 @@
 use contract::ApiError;
 use contract::week_plan::{Another, PlanProblem, PlannedDraftReplaced, ReplacePlannedDraft};
 use domain::document::planned_draft::Proposal;
+use domain::id::PostId;
 use domain::post::Draft;
 use domain::{Mutation, Reject};
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 
 use super::runs::{Cancellation, Run};
+use super::slots::Place;
 use super::stored::{self, Entry};
-use super::{Planner, proposal};
+use super::{Planner, capable, proposal};
+use crate::ai::model::Model;
 
 #[handler]
 async fn replace_planned_draft(call: &Call, command: ReplacePlannedDraft) -> Result<PlannedDraftReplaced, ApiError> {
@@ -24,30 +27,49 @@ async fn replace_planned_draft(call: &Call, command: ReplacePlannedDraft) -> Res
         Another::Wording => planner.another_wording(&asked, &cancellation).await?,
         Another::Topic => planner.another_topic(&asked, &cancellation).await?,
     };
-    let entry = unchanged(engine, &asked).await?;
-    if proposal.topic.idea != entry.proposal.topic.idea {
-        let new = stored::next_id(engine, entry.persona, entry.time.at).await?;
-        if !stored::add(engine, new, entry.when(), (draft, proposal)).await? {
-            return Err(Reject::Exists.into());
-        }
-        engine.mutate(Mutation::DeletePost { post }).await?;
-        return Ok(PlannedDraftReplaced { post: new, undo: None });
-    }
-    entry.propose(engine, proposal).await?;
-    let done = engine.mutate(Mutation::EditDraft { post, read: entry.post.version, draft, since: None }).await?;
-    Ok(PlannedDraftReplaced { post, undo: done.undo() })
+    let (new, undo) = planner.put(&asked.into(), (draft, proposal)).await?;
+    Ok(PlannedDraftReplaced { post: new, undo: undo.first().copied().filter(|_| new == post) })
 }
 
-/// The draft as it is now. The model may have written it meanwhile, but what a person typed must not be overwritten.
+/// The draft as it is now. The model may have written it meanwhile, but what a person typed or kept must not be overwritten.
 async fn unchanged(engine: &Engine, asked: &Entry) -> Result<Entry, ApiError> {
     let entry = stored::open(engine, asked.post.id).await?;
-    if entry.is_edited() && entry.post.draft != asked.post.draft {
+    if (entry.is_edited() && entry.post.draft != asked.post.draft) || (entry.planned.kept && !asked.planned.kept) {
         return Err(Reject::Stale { read: asked.post.version, current: entry.post.version }.into());
     }
     Ok(entry)
 }
 
 impl Planner {
+    /// Stores a draft in its place. Returns its post, and each change's undo, oldest first.
+    #[boxed::boxed]
+    pub(super) async fn put(&self, place: &Place, drafted: (Draft, Proposal)) -> Result<(PostId, Vec<u64>), ApiError> {
+        let engine = &*self.call.engine;
+        let entry = match &place.entry {
+            Some(asked) => Some(unchanged(engine, asked).await?),
+            None => None,
+        };
+        if let Some(entry) = entry.as_ref().filter(|entry| entry.proposal.topic.idea == drafted.1.topic.idea) {
+            let (post, (draft, proposal)) = (entry.post.id, drafted);
+            entry.propose(engine, proposal).await?;
+            if draft == entry.post.draft {
+                return Ok((post, Vec::new()));
+            }
+            let done =
+                engine.mutate(Mutation::EditDraft { post, read: entry.post.version, draft, since: None }).await?;
+            return Ok((post, Vec::from_iter(done.undo())));
+        }
+        // an idea has a post of its own
+        let (when, at) =
+            entry.as_ref().map_or((place.slot.when.clone(), place.slot.at), |one| (one.when(), one.time.at));
+        let new = stored::next_id(engine, self.call.persona().ok_or(Reject::NotFound)?, at).await?;
+        let mut undo = Vec::from_iter(stored::add(engine, new, when, drafted).await?.ok_or(Reject::Exists)?);
+        if let Some(entry) = entry {
+            undo.extend(engine.mutate(Mutation::DeletePost { post: entry.post.id }).await?.undo());
+        }
+        Ok((new, undo))
+    }
+
     #[boxed::boxed]
     async fn another_wording(&self, entry: &Entry, cancellation: &Cancellation) -> Result<(Draft, Proposal), ApiError> {
         let (topic, mut draft) = (&entry.proposal.topic, entry.post.draft.clone());
@@ -70,9 +92,30 @@ impl Planner {
         entry: &Entry,
         cancellation: &Cancellation,
     ) -> Result<(Draft, Proposal), ApiError> {
+        if let Some(planned) = cancellation.run(Box::pin(self.planned_topic(entry))).await? {
+            return Ok(planned);
+        }
         let topic = self.topics(vec![entry.time.local]).await?.pop().flatten().ok_or(PlanProblem::NoOtherTopic)?;
         let written = cancellation.run(Box::pin(self.write_or_quote(&topic, entry.time.local.date()))).await?;
         let photo = self.take_photo(&topic);
         self.draft(topic, written, photo, &[]).await
+    }
+
+    /// A capable model's post for this draft's slot. `None` if there is no such model, or it fails.
+    async fn planned_topic(&self, entry: &Entry) -> Result<Option<(Draft, Proposal)>, ApiError> {
+        let engine = &*self.call.engine;
+        if !capable::may_plan(engine).await? {
+            return Ok(None);
+        }
+        let Ok(model) = Box::pin(Model::open(engine, self.call.persona())).await else { return Ok(None) };
+        // without its draft, so that its topic counts as used
+        let places = [Place { entry: None, ..entry.clone().into() }];
+        let mut week = self.week(&places, self.candidates(self.first_day()).await?).await?.for_writer();
+        week.used.extend(entry.planned.proposals.iter().map(|earlier| earlier.topic.clone()));
+        let Ok(Some((week, mut placed))) = self.ask_for_plan(&model, week, &places).await else { return Ok(None) };
+        let Some((place, post, mut checked)) = placed.pop() else { return Ok(None) };
+        let has_draft = |other: &Entry| other.is_open() && other.proposal.topic.idea == checked.topic.idea;
+        checked.topic.idea = checked.topic.idea.filter(|_| !self.history.iter().any(has_draft));
+        self.compose(&week, (&place, &post, checked), &model.name).await.map(Some)
     }
 }

@@ -15,6 +15,7 @@ use jiff::civil::{Date, Time, time};
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan as _};
 
+use super::stored::Entry;
 use super::{DAY_S, Planner};
 use crate::ai::bad_request;
 
@@ -31,6 +32,19 @@ pub(super) struct Slot {
     pub at: Timestamp,
     /// Those that its queue is for; empty for all.
     pub accounts: Vec<AccountId>,
+}
+
+/// A slot for a writer's post, and the draft that it would replace.
+#[derive(Debug, Clone)]
+pub(super) struct Place {
+    pub slot: Slot,
+    pub entry: Option<Entry>,
+}
+
+impl From<Entry> for Place {
+    fn from(entry: Entry) -> Self {
+        Self { slot: Slot { when: entry.when(), at: entry.time.at, accounts: entry.accounts() }, entry: Some(entry) }
+    }
 }
 
 impl Slot {
@@ -90,6 +104,25 @@ impl Planner {
         Ok(slots)
     }
 
+    /// The free slots, and those of the drafts that `may_go`, in order.
+    #[boxed::boxed]
+    pub(super) async fn places(
+        &self,
+        week: &Range<Timestamp>,
+        candidates: &[Candidate],
+        may_go: fn(&Entry) -> bool,
+    ) -> Result<Vec<Place>, ApiError> {
+        let (mut slots, accounts) = (self.free_slots(week).await?, self.account_ids());
+        self.make_room(&mut slots, candidates, week);
+        let is_ours = |entry: &&Entry| entry.accounts().iter().all(|account| accounts.contains(account));
+        let drafts = self.history.iter().filter(|entry| may_go(entry) && week.contains(&entry.time.at)).filter(is_ours);
+        let mut places: Vec<Place> = drafts.cloned().map(Place::from).collect();
+        places.extend(slots.into_iter().map(|slot| Place { slot, entry: None }));
+        places.sort_by_key(|place| place.slot.at);
+        places.dedup_by_key(|place| place.slot.at);
+        Ok(places)
+    }
+
     fn zone_name(&self) -> String {
         let of_audience = self.audiences.iter().map(|audience| &audience.zone).find(|zone| !zone.is_empty());
         of_audience.cloned().unwrap_or_else(|| self.call.engine.zone())
@@ -103,7 +136,8 @@ impl Planner {
         let time = times.ok().and_then(|times| Some(times.best.first()?.time)).unwrap_or(USUAL_TIME);
         let day_of = |at: Timestamp| zone.to_datetime(at).date();
         let taken: Vec<Date> = self.posts.iter().filter_map(|post| Some(day_of(post.schedule.as_ref()?.at))).collect();
-        let days = day_of(week.start).series(1.day()).take(8).filter(|day| !taken.contains(day));
+        let days = day_of(week.start).series(1.day()).take_while(|day| *day <= day_of(week.end));
+        let days = days.filter(|day| !taken.contains(day));
         days.filter_map(|day| Slot::on(day, time, &name)).collect()
     }
 

@@ -54,8 +54,13 @@ impl Entry {
         self.proposal.hash != Proposal::hash_of(&self.post.draft)
     }
 
+    /// Nobody has kept, edited, scheduled or discarded it.
+    pub(super) fn is_untouched(&self) -> bool {
+        self.is_open() && !self.planned.kept && !self.is_edited()
+    }
+
     pub(super) fn is_unwritten(&self) -> bool {
-        self.is_open() && self.proposal.model.is_empty() && !self.planned.kept && !self.is_edited()
+        self.is_untouched() && self.proposal.model.is_empty()
     }
 
     pub(super) fn when(&self) -> When {
@@ -135,14 +140,14 @@ pub(super) async fn next_id(engine: &Engine, persona: PersonaId, at: Timestamp) 
     }
 }
 
-/// Stores a new planned draft. Returns false if another process was first.
+/// Stores a new planned draft, and returns its undo. `None` if another process was first.
 #[boxed::boxed]
 pub(super) async fn add(
     engine: &Engine,
     post: PostId,
     when: When,
     (draft, proposal): (Draft, Proposal),
-) -> Result<bool, ApiError> {
+) -> Result<Option<Option<u64>>, ApiError> {
     let idea = proposal.topic.idea;
     // as an edit of an empty list, it merges with what another computer has planned for this slot
     let base = PlannedDraft { persona: draft.persona, post: Some(post), when: Some(when), ..PlannedDraft::default() };
@@ -153,7 +158,7 @@ pub(super) async fn add(
         None => Mutation::CreatePost { post, draft },
     };
     match engine.mutate(mutation).await {
-        Err(error) if error.reject.as_deref() == Some(&Reject::Exists) => Ok(false),
-        done => done.map(|_| true),
+        Err(error) if error.reject.as_deref() == Some(&Reject::Exists) => Ok(None),
+        done => done.map(|done| Some(done.undo())),
     }
 }

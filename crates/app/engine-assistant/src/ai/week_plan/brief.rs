@@ -1,0 +1,197 @@
+//! `get_week_brief`: gathers what a writer is told.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use assistant::week::{Photo, Slot, Source, Week};
+use assistant::week_plan::Candidate;
+use contract::ApiError;
+use contract::assistant::Source as Text;
+use contract::models::ModelFault;
+use contract::week_brief::{GetWeekBrief, WeekBrief};
+use contract::week_plan::{Topic, TopicKind};
+use domain::document::Typed;
+use domain::document::fact::{Fact, FactKind};
+use domain::document::planned_draft::Format;
+use domain::id::{MediaId, PersonaId};
+use domain::job::plus;
+use domain::post::Card;
+use engine_core::blocking::blocking;
+use engine_core::dispatch::{Call, handler};
+use jiff::civil::Date;
+use sha2::{Digest, Sha256};
+
+use super::slots::Place;
+use super::stored::Entry;
+use super::{Planner, REST_S, check_accounts, format_name, persona_of, pictures, slots};
+use crate::ai::model::is_local_only;
+use crate::ai::{bad_request, voice, writer};
+
+/// Two posts a day. A longer answer would be cut off, and planning again fills the rest.
+pub(super) const SLOTS_MAX: usize = 14;
+/// What a contact sheet holds.
+const PHOTOS_MAX: usize = 24;
+/// Of ideas, campaigns, articles, trends and earlier posts.
+const OTHER_SOURCES_MAX: usize = 20;
+/// Fewer decisions about a format show no preference.
+const DECISIONS_MIN: usize = 3;
+
+#[handler]
+async fn get_week_brief(call: &Call, command: GetWeekBrief) -> Result<WeekBrief, ApiError> {
+    let (engine, persona) = (&*call.engine, persona_of(call, command.persona).await?);
+    let call = &call.for_persona(Some(persona)).await?;
+    check_accounts(call, &command.accounts)?;
+    if is_local_only(engine, Some(persona)).await? {
+        return Err(ModelFault::LocalOnly.into());
+    }
+    let days = slots::week(engine, command.from)?;
+    let planner = Planner::new(call, Some(persona), &command.accounts, days.start).await?;
+    let candidates = planner.candidates(planner.first_day()).await?;
+    let mut places = planner.places(&days, &candidates, Entry::is_untouched).await?;
+    places.truncate(SLOTS_MAX);
+    let (week, t) = (Arc::new(planner.week(&places, candidates).await?.for_writer()), engine.texts().week_plan);
+    if places.is_empty() || week.sources.is_empty() {
+        return Err(bad_request(if places.is_empty() { t.brief_no_slots() } else { t.brief_no_facts() }));
+    }
+    let mut brief = WeekBrief::default();
+    brief.slots = places.into_iter().map(|place| place.slot.when).collect();
+    brief.photos = numbers(&week);
+    brief.text = blocking(move || week.brief()).await?;
+    if command.contact_sheet {
+        brief.contact_sheet = engine_cards::contact_sheet(call, brief.photos.clone()).await?;
+    }
+    Ok(brief)
+}
+
+pub(super) fn numbers(week: &Week) -> Vec<(u32, MediaId)> {
+    week.photos.iter().map(|photo| (photo.number, photo.media)).collect()
+}
+
+/// The start of every code of this persona's plans. The week's first day follows it.
+pub(super) fn code_of(persona: PersonaId) -> String {
+    Sha256::digest(persona.to_string()).iter().take(3).map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// A week with all of the persona's photos, and those that a writer is offered.
+pub(super) struct Gathered {
+    pub week: Week,
+    offered: Vec<Photo>,
+}
+
+impl Gathered {
+    pub(super) fn for_writer(mut self) -> Week {
+        self.week.photos = self.offered;
+        self.week
+    }
+}
+
+fn of_fact(Typed { text: fact, .. }: Typed<Fact>) -> Topic {
+    let is_link = fact.kind == FactKind::Page && fact.source.starts_with("http") && fact.source.len() <= Card::URL_MAX;
+    let url = if is_link { fact.source } else { String::new() };
+    let link = url.split('#').next().unwrap_or_default().to_owned();
+    Topic { source: Text { title: fact.title, text: fact.text, link }, url, ..Topic::default() }
+}
+
+impl Planner {
+    pub(super) fn first_day(&self) -> Date {
+        slots::zone(&self.call.engine).to_datetime(self.around).date()
+    }
+
+    /// The drafts of `places` are about to be replaced, so their topics and photos count as unused.
+    #[boxed::boxed]
+    pub(super) async fn week(&self, places: &[Place], candidates: Vec<Candidate>) -> Result<Gathered, ApiError> {
+        let (engine, persona) = (&*self.call.engine, self.call.persona());
+        let mut brief = writer::prepare(engine, persona, &self.account_ids()).await?.brief;
+        brief.language = brief.language.or(self.language.parse().ok());
+        let today = slots::zone(engine).to_datetime(engine.now()).date();
+        let first = places.first().map_or(today, |place| place.slot.day());
+        let code = format!("{}-{}", persona.map(code_of).unwrap_or_default(), first.strftime("%Y%m%d"));
+        let mut week = Week::new(code, today, brief, self.accounts.clone());
+        (week.site, week.lessons) = (self.website.url.clone(), self.lessons.clone());
+        week.sources = self.sources(candidates, today).await?;
+        for Place { slot, entry } in places {
+            let idea = entry.as_ref().and_then(|entry| entry.proposal.topic.idea);
+            let is_due = |source: &Source| idea.is_some() && source.topic.idea == idea;
+            week.slots.push(Slot::new(slot.when.local, week.sources.iter().position(is_due)));
+        }
+        let is_replaced = |entry: &Entry| {
+            places.iter().filter_map(|place| place.entry.as_ref()).any(|one| one.post.id == entry.post.id)
+        };
+        let others = || self.history.iter().filter(|entry| !is_replaced(entry));
+        let lately = others().filter(|entry| entry.time.at >= plus(self.around, -3 * REST_S));
+        week.used = lately.map(|entry| entry.proposal.topic.clone()).collect();
+        let posts = voice::posts_of(engine, persona).await?;
+        week.published = posts.into_iter().filter(|post| post.published).map(|post| post.text).collect();
+        week.formats = self.decisions();
+
+        let open = others().filter(|entry| entry.is_open()).map(|entry| &entry.post);
+        let in_use = self.posts.iter().chain(open).flat_map(|post| post.draft.images()).collect();
+        let (all, offered) = self.numbered_photos(in_use).await?;
+        week.photos = all;
+        Ok(Gathered { week, offered })
+    }
+
+    /// The facts, and then the ideas and whatever else the rules would consider.
+    async fn sources(&self, candidates: Vec<Candidate>, today: Date) -> Result<Vec<Source>, ApiError> {
+        let (engine, mut sources) = (&*self.call.engine, Vec::new());
+        if let Some(persona) = self.call.persona() {
+            let mut facts = crate::facts::stored(engine, persona).await?;
+            facts.retain(|fact| fact.text.kind != FactKind::Avoid);
+            facts.sort_by_key(|fact| (fact.created_at, fact.id));
+            for fact in facts {
+                let stored = slots::zone(engine).to_datetime(fact.updated_at).date();
+                sources.push(Source::new(of_fact(fact), stored, (None, None)));
+            }
+        }
+        // an idea that has a draft is no candidate any more
+        for entry in self.history.iter().filter(|entry| entry.is_untouched() && entry.proposal.topic.idea.is_some()) {
+            let first = entry.planned.proposals.first().unwrap_or(&entry.proposal);
+            sources.push(Source::new(first.topic.clone(), today, (None, None)));
+        }
+        let is_new = |candidate: &Candidate| match candidate.topic.kind {
+            TopicKind::Fact | TopicKind::Audience => false,
+            TopicKind::TopPost => candidate.topic.needs_writing,
+            _ => true,
+        };
+        let mut others: Vec<Candidate> = candidates.into_iter().filter(is_new).collect();
+        // a long board of ideas must not crowd out the rest
+        others.sort_by_key(|one| one.topic.kind == TopicKind::Idea && !one.pinned);
+        let others = others.into_iter().take(OTHER_SOURCES_MAX);
+        sources.extend(others.map(|one| Source::new(one.topic, today, (one.first, one.last))));
+        Ok(sources)
+    }
+
+    /// All photos, and those to offer. Of two with one number, the older one keeps it.
+    async fn numbered_photos(&self, in_use: BTreeSet<MediaId>) -> Result<(Vec<Photo>, Vec<Photo>), ApiError> {
+        let files = pictures::photos(&self.call, &self.website, in_use).await?;
+        let mut oldest_first: Vec<_> = files.iter().map(|(file, _)| file).collect();
+        oldest_first.sort_by_key(|file| (file.created_at, file.id));
+        let mut all = BTreeMap::new();
+        for file in oldest_first {
+            let mut photo = Photo::new(file.id, file.alt.clone());
+            if let Some(found) = self.website.photos.iter().find(|found| found.media == file.id) {
+                (photo.page, photo.context) = (found.page.clone(), found.context.clone());
+            }
+            all.entry(photo.number).or_insert(photo);
+        }
+        let free = files.iter().filter(|(_, is_free)| *is_free);
+        let offered = free.filter_map(|(file, _)| all.values().find(|photo| photo.media == file.id));
+        let mut offered: Vec<Photo> = offered.take(PHOTOS_MAX).cloned().collect();
+        offered.sort_by_key(|photo| photo.number);
+        Ok((all.into_values().collect(), offered))
+    }
+
+    fn decisions(&self) -> Vec<(Format, usize, usize)> {
+        let count = |format: &Format| {
+            let label = format_name(&self.call.engine, *format);
+            let entries = || self.history.iter().filter(|entry| entry.post.draft.labels.contains(label));
+            let kept = entries().filter(|entry| !entry.post.deleted && !entry.is_untouched()).count();
+            (*format, kept, entries().filter(|entry| entry.is_discarded()).count())
+        };
+        Format::ALL
+            .iter()
+            .map(count)
+            .filter(|(_, kept, discarded)| *discarded > 0 && kept + discarded >= DECISIONS_MIN)
+            .collect()
+    }
+}

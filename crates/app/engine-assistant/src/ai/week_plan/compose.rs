@@ -1,0 +1,127 @@
+//! Makes a writer's checked post into a draft: each account's version, and its photo, card or carousel.
+
+use assistant::week::{Checked, Post, Version, Week};
+use contract::ApiError;
+use contract::assistant::Problem;
+use contract::image_cards::{CardWarning, RenderCard};
+use contract::week_plan::{PictureKind, Topic};
+use domain::document::planned_draft::Proposal;
+use domain::id::MediaId;
+use domain::post::{Content, Draft};
+use engine_core::errors::storage;
+
+use super::slots::Place;
+use super::{Planner, format_name, proposal};
+use crate::ai::writer::Written;
+
+/// Pixels of a photo's longer side below which a card would show it blurred.
+const ON_CARD_MIN: u32 = 700;
+
+/// The content that most accounts share, of those that get the whole text.
+fn base(versions: &[Version]) -> Option<&Version> {
+    let shared = |version: &Version| versions.iter().filter(|other| other.content == version.content).count();
+    let has_link = |version: &Version| version.content.words().contains("://");
+    versions
+        .iter()
+        .rev()
+        .max_by_key(|version| (version.is_plain, version.pictures > 0, shared(version), has_link(version)))
+}
+
+impl Planner {
+    /// `writer` is the model's name.
+    #[boxed::boxed]
+    pub(super) async fn compose(
+        &self,
+        week: &Week,
+        (place, post, checked): (&Place, &Post, Checked),
+        writer: &str,
+    ) -> Result<(Draft, Proposal), ApiError> {
+        let engine = &*self.call.engine;
+        let Checked { mut topic, mut problems, past, .. } = checked;
+        let mut draft = self.empty_draft(&topic, &place.slot.accounts).await?;
+        let format = post.format.map(|format| format_name(engine, format));
+        self.label(&mut draft, post.format);
+        let past = past.map(|day| engine.texts().week_plan.reason_past(&day.to_string()));
+        let reasons = [format, Some(topic.reason.as_str()), past.as_deref()].into_iter().flatten();
+        topic.reason = reasons.filter(|reason| !reason.is_empty()).collect::<Vec<_>>().join(" · ");
+
+        let mut versions = week.versions(post, &topic.source.link);
+        versions.retain(|version| draft.content_for(version.account).is_some());
+        let shared = base(&versions);
+        draft.base = shared.map_or_else(|| Content::text(&post.text), |shared| shared.content.clone());
+        for (target, version) in draft.targets.iter_mut().zip(&versions) {
+            target.variant = Some(version.content.clone()).filter(|content| *content != draft.base);
+        }
+        let mut picture = None;
+        if shared.is_none_or(|shared| shared.pictures > 0) {
+            let photo = week.photos.iter().find(|photo| Some(photo.number) == post.photo).map(|photo| photo.media);
+            picture = self.illustrate(&mut draft, post, &topic, photo, &mut problems).await?;
+        }
+        keep_pictures(&mut draft, &versions, shared);
+        draft.note_model(writer);
+        let written = Written { text: draft.base.words(), model: writer.to_owned(), problems, ..Written::default() };
+        let proposal = proposal(&draft, topic, written, picture);
+        Ok((draft, proposal))
+    }
+
+    /// A card that can't be drawn whole is a problem, because a person has to look at it.
+    async fn illustrate(
+        &self,
+        draft: &mut Draft,
+        post: &Post,
+        topic: &Topic,
+        photo: Option<MediaId>,
+        problems: &mut Vec<Problem>,
+    ) -> Result<Option<PictureKind>, ApiError> {
+        let photo = self.idea_photo(topic).await?.or(photo);
+        let file = self.call.engine.store.media(&Vec::from_iter(photo)).await.map_err(|error| storage(&error))?.pop();
+        let is_sharp = file.as_ref().is_some_and(|file| file.width.max(file.height) >= ON_CARD_MIN);
+        let (mut slides, mut shows_photo) = post.slides(file.is_some());
+        if slides.is_empty() || (shows_photo && !is_sharp && slides.len() == 1 && !post.card.contains_key("author")) {
+            match self.show_photo(draft, photo, &post.alt, &topic.source.title).await {
+                Ok(true) => return Ok(Some(PictureKind::Photo)),
+                Ok(false) => {}
+                Err(error) => tracing::warn!(code = ?error.code, "a photo could not be added to a planned draft"),
+            }
+        }
+        if slides.is_empty() || (shows_photo && !is_sharp) {
+            (slides, shows_photo) = post.slides(false);
+        }
+        if let Some(first) = slides.first_mut().filter(|_| shows_photo) {
+            first.photo = photo;
+        }
+        match engine_cards::add_card(&self.call, draft, RenderCard { slides, ..RenderCard::default() }).await {
+            Ok(card) => {
+                let problem = |warning: &CardWarning| match warning {
+                    CardWarning::TextCut { .. } => Some(Problem::CutOff),
+                    CardWarning::MissingGlyphs { .. } => Some(Problem::Garbled),
+                    CardWarning::MissingFont { .. } | CardWarning::MissingLogo => None,
+                };
+                problems.extend(card.warnings.iter().find_map(problem));
+                Ok(Some(PictureKind::Card))
+            }
+            Err(error) => {
+                tracing::warn!(code = ?error.code, "a planned draft got no card");
+                problems.push(Problem::Garbled);
+                Ok(None)
+            }
+        }
+    }
+}
+
+/// A poll has no picture, and a thread shows only its carousel's cover.
+fn keep_pictures(draft: &mut Draft, versions: &[Version], shared: Option<&Version>) {
+    let limited = |content: &Content, version: Option<&Version>| {
+        let mut content = content.clone();
+        if let Some((part, version)) = content.parts.first_mut().zip(version) {
+            part.images.truncate(version.pictures);
+        }
+        content
+    };
+    let base = limited(&draft.base, shared);
+    for (target, version) in draft.targets.iter_mut().zip(versions) {
+        let content = limited(target.variant.as_ref().unwrap_or(&draft.base), Some(version));
+        target.variant = Some(content).filter(|content| *content != base);
+    }
+    draft.base = base;
+}

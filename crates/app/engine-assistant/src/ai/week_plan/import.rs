@@ -1,0 +1,257 @@
+//! `import_week_plan`: gives each post of a writer's answer a slot, checks it and stores it.
+
+use std::sync::Arc;
+
+use assistant::week::{Checked, Checker, Plan, Post, Unreadable, Week, follow_up};
+use assistant::week_plan::shortened;
+use contract::ApiError;
+use contract::week_brief::{ImportWeekPlan, WeekImported};
+use domain::Reject;
+use domain::id::{IdeaId, PersonaId};
+use domain::job::plus;
+use domain::post::Draft;
+use engine_core::blocking::blocking;
+use engine_core::dispatch::{Call, handler};
+use engine_core::engine::Engine;
+use futures::{FutureExt as _, StreamExt as _};
+use jiff::ToSpan as _;
+use jiff::civil::Date;
+
+use super::brief::code_of;
+use super::runs::Run;
+use super::slots::Place;
+use super::stored::{self, Entry};
+use super::{DAY_S, Planner, check_accounts, persona_of, slots};
+use crate::ai::bad_request;
+
+/// For a writer that doesn't say what it is called.
+const UNKNOWN_WRITER: &str = "chat";
+/// A post whose slot is gone gets a free one within this many days of the plan's start.
+const REACH_DAYS: i64 = 15;
+
+/// A post with its slot and what the checks found.
+pub(super) type Placed = (Place, Post, Checked);
+
+#[handler]
+async fn import_week_plan(call: &Call, command: ImportWeekPlan) -> Result<WeekImported, ApiError> {
+    import_plan(call, command, None).await
+}
+
+fn refusal(engine: &Engine, why: Unreadable) -> ApiError {
+    let t = engine.texts().week_plan;
+    bad_request(match why {
+        Unreadable::IsBrief => t.answer_is_brief(),
+        Unreadable::CutOff => t.answer_cut_off(),
+        Unreadable::TooLarge => t.answer_too_large(),
+        _ => t.answer_no_plan(),
+    })
+}
+
+/// The first day of the week that a plan is for.
+fn first_day(engine: &Engine, persona: PersonaId, plan: &Plan) -> Result<Option<Date>, ApiError> {
+    let code = plan.code.as_deref().and_then(|code| code.trim().split_once('-'));
+    let code = code.filter(|(whose, _)| whose.len() == 6 && whose.bytes().all(|byte| byte.is_ascii_hexdigit()));
+    if code.is_some_and(|(whose, _)| !whose.eq_ignore_ascii_case(&code_of(persona))) {
+        return Err(bad_request(engine.texts().week_plan.answer_other_persona()));
+    }
+    let of_code = code.and_then(|(_, day)| Date::strptime("%Y%m%d", day).ok());
+    Ok(of_code.or_else(|| plan.posts.iter().filter_map(|post| post.day).min()))
+}
+
+/// Its drafts get `label`.
+///
+/// # Errors
+/// The answer has no whole post or is for another persona, or the workspace can't be read or written.
+#[boxed::boxed]
+pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&str>) -> Result<WeekImported, ApiError> {
+    let (engine, persona) = (&*call.engine, persona_of(call, command.persona).await?);
+    let (call, t) = (&call.for_persona(Some(persona)).await?, engine.texts().week_plan);
+    let ImportWeekPlan { text, accounts, model, .. } = command;
+    check_accounts(call, &accounts)?;
+    if text.chars().nth(ImportWeekPlan::TEXT_MAX).is_some() {
+        return Err(refusal(engine, Unreadable::TooLarge));
+    }
+    let plan = blocking(move || Plan::read(&text)).await?.map_err(|why| refusal(engine, why))?;
+    let first = first_day(engine, persona, &plan)?;
+    // a queue's day may begin before this computer's
+    let eve = first.map(|day| day.saturating_sub(1.day()));
+    let start = slots::week(engine, eve).or_else(|_| slots::week(engine, None))?.start;
+
+    let run = Run::of(engine, persona);
+    let _choosing = run.choosing.lock().await;
+    let planner = Planner::new(call, Some(persona), &accounts, start).await?;
+    let candidates = planner.candidates(planner.first_day()).await?;
+    let days = start..plus(start, REACH_DAYS * DAY_S);
+    let mut free = planner.places(&days, &candidates, Entry::is_untouched).await?;
+    free.retain(|place| first.is_none_or(|first| place.slot.day() >= first) || eve != Some(planner.first_day()));
+    let week = Arc::new(planner.week(&free, candidates).await?.week);
+    let mut result = WeekImported::default();
+    let posts = planner.assign(plan.posts, &mut free, &mut result);
+    let placed = check(&week, posts).await?;
+    let is_foreign = placed.iter().all(|(.., checked)| checked.topic.source.text.is_empty());
+    if plan.code.is_none() && is_foreign && result.unchanged == 0 && !placed.is_empty() {
+        return Err(bad_request(t.answer_other_persona()));
+    }
+
+    let failed = failures(&placed);
+    let writer = [model.trim(), plan.writer.trim(), UNKNOWN_WRITER].into_iter().find(|name| !name.is_empty());
+    planner.store(&week, placed, &shortened(writer.unwrap_or_default(), Draft::MODEL_MAX), label, &mut result).await?;
+    let is_missing = |place: &&Place| {
+        plan.is_incomplete
+            && first.is_some_and(|first| place.slot.day() < first.saturating_add(7.days()))
+            && place.entry.as_ref().is_none_or(Entry::is_unwritten)
+    };
+    let missing: Vec<_> = free.iter().filter(is_missing).map(|place| place.slot.when.local).collect();
+    result.notes.extend((!missing.is_empty()).then(|| t.answer_incomplete(missing.len())));
+    result.follow_up = follow_up(
+        plan.code.as_deref().filter(|code| code.starts_with(&code_of(persona))).unwrap_or(&week.code),
+        &missing,
+        &failed,
+    );
+    Ok(result)
+}
+
+/// Checks each post against its sources, for its slot's day.
+#[boxed::boxed]
+pub(super) async fn check(week: &Arc<Week>, posts: Vec<(Place, Post)>) -> Result<Vec<Placed>, ApiError> {
+    let week = Arc::clone(week);
+    blocking(move || {
+        let (checker, mut placed) = (Checker::new(&week), Vec::<Placed>::new());
+        for (place, post) in posts {
+            let others: Vec<&str> = placed.iter().map(|(_, other, _)| other.text.as_str()).collect();
+            let mut checked = checker.check(&post, place.slot.day(), &others);
+            let versions = week.versions(&post, &checked.topic.source.link).into_iter();
+            let receives = |account| place.slot.accounts.is_empty() || place.slot.accounts.contains(&account);
+            for problem in versions.filter(|version| receives(version.account)).flat_map(|version| version.problems) {
+                if !checked.problems.contains(&problem) {
+                    checked.problems.push(problem);
+                }
+            }
+            placed.push((place, post, checked));
+        }
+        placed
+    })
+    .await
+}
+
+pub(super) fn failures(placed: &[Placed]) -> Vec<(jiff::civil::DateTime, Vec<contract::assistant::Problem>)> {
+    let failed = placed.iter().filter(|(.., checked)| !checked.problems.is_empty());
+    failed.map(|(place, _, checked)| (place.slot.when.local, checked.problems.clone())).collect()
+}
+
+/// Whether this draft was made from the post.
+fn is_from(entry: &Entry, post: &Post) -> bool {
+    let letters = |text: &str| text.split_whitespace().collect::<String>();
+    let proposed = letters(&entry.proposal.text);
+    let has = |text: &String| !text.is_empty() && proposed.contains(&letters(text));
+    !entry.post.deleted && !entry.proposal.model.is_empty() && (has(&post.text) || has(&post.short))
+}
+
+impl Planner {
+    /// Takes a place from `free` for each post: that of its draft, its own slot, or else the next one without a written draft.
+    fn assign(&self, posts: Vec<Post>, free: &mut Vec<Place>, result: &mut WeekImported) -> Vec<(Place, Post)> {
+        let t = self.call.engine.texts().week_plan;
+        let (mut placed, mut new, mut homeless) = (Vec::new(), Vec::new(), Vec::new());
+        for post in posts {
+            let has_draft = |place: &Place| place.entry.as_ref().is_some_and(|entry| is_from(entry, &post));
+            match free.iter().position(has_draft) {
+                Some(at) => placed.push((free.remove(at), post)),
+                None if self.history.iter().any(|entry| is_from(entry, &post)) => result.unchanged += 1,
+                None => new.push(post),
+            }
+        }
+        for post in new {
+            match free.iter().position(|place| post.is_for(place.slot.when.local)) {
+                Some(at) => placed.push((free.remove(at), post)),
+                None => homeless.push(post),
+            }
+        }
+        let (mut moved, mut left) = (0_usize, 0_usize);
+        for post in homeless {
+            let is_vacant = |place: &Place| {
+                place.entry.as_ref().is_none_or(|entry| entry.is_unwritten() && entry.proposal.topic.idea.is_none())
+            };
+            let later = free.iter().position(|place| is_vacant(place) && Some(place.slot.day()) >= post.day);
+            match later.or_else(|| free.iter().position(is_vacant)).map(|at| free.remove(at)) {
+                Some(place) => {
+                    moved += usize::from(post.day.is_some_and(|day| day != place.slot.day()));
+                    placed.push((place, post));
+                }
+                None => left += 1,
+            }
+        }
+        result.notes.extend((moved > 0).then(|| t.answer_moved(moved)));
+        result.notes.extend((left > 0).then(|| t.answer_no_room(left)));
+        placed.sort_by_key(|(place, _)| place.slot.at);
+        placed
+    }
+
+    /// Stores each post as a draft, unless somebody has touched its place meanwhile. The caller holds [`Run::choosing`].
+    #[boxed::boxed]
+    pub(super) async fn store(
+        &self,
+        week: &Week,
+        mut placed: Vec<Placed>,
+        writer: &str,
+        label: Option<&str>,
+        result: &mut WeekImported,
+    ) -> Result<(), ApiError> {
+        let engine = &*self.call.engine;
+        let now = stored::since(engine, self.call.persona(), plus(engine.now(), -DAY_S)).await?;
+        // an idea has one post
+        let mut ideas: Vec<IdeaId> = Vec::new();
+        for (place, _, Checked { topic, .. }) in &mut placed {
+            let own = place.entry.as_ref().map(|entry| entry.post.id);
+            let is_elsewhere = |entry: &Entry| {
+                !entry.post.deleted && entry.proposal.topic.idea == topic.idea && Some(entry.post.id) != own
+            };
+            topic.idea = topic.idea.filter(|idea| !ideas.contains(idea) && !now.iter().any(is_elsewhere));
+            ideas.extend(topic.idea);
+        }
+        let is_taken = |place: &Place| {
+            let shares = |entry: &Entry| {
+                entry.accounts().iter().any(|id| self.account_ids().contains(id)) || self.accounts.is_empty()
+            };
+            place.entry.is_none()
+                && now.iter().any(|entry| entry.is_open() && entry.time.at == place.slot.at && shares(entry))
+        };
+        placed.retain(|(place, ..)| !is_taken(place));
+        let composing = placed
+            .iter()
+            .map(|(place, post, checked)| self.compose(week, (place, post, checked.clone()), writer).boxed());
+        // drawing cards takes most of the time, and two can be drawn at once
+        let drafts: Vec<_> = futures::stream::iter(Vec::from_iter(composing)).buffered(2).collect().await;
+        for ((place, ..), composed) in placed.iter().zip(drafts) {
+            let (mut draft, proposal) = composed?;
+            draft.labels.extend(label.map(str::to_owned));
+            let is_doubtful = !proposal.problems.is_empty();
+            let is_same = |entry: &&Entry| {
+                (&entry.proposal.hash, &entry.proposal.problems) == (&proposal.hash, &proposal.problems)
+            };
+            let post = match place.entry.as_ref().filter(is_same) {
+                Some(entry) => {
+                    result.unchanged += 1;
+                    entry.post.id
+                }
+                None => match self.put(place, (draft, proposal)).await {
+                    Ok((post, undo)) => {
+                        result.added.push(post);
+                        result.undo.splice(0..0, undo.into_iter().rev());
+                        post
+                    }
+                    Err(error)
+                        if matches!(
+                            error.reject.as_deref(),
+                            Some(Reject::Stale { .. } | Reject::NotFound | Reject::Exists)
+                        ) =>
+                    {
+                        continue;
+                    }
+                    Err(error) => return Err(error),
+                },
+            };
+            result.doubtful.extend(is_doubtful.then_some(post));
+        }
+        Ok(())
+    }
+}

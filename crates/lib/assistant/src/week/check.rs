@@ -1,0 +1,232 @@
+//! Compares a post with the words that support it. It changes nothing: a post with a problem waits for a person.
+
+use domain::assist::{Problem, Source as Text};
+use domain::document::planned_draft::{Format, Topic, TopicKind};
+use domain::post::Draft;
+use domain::text::phrases::Words;
+use jiff::civil::Date;
+use meaning::{Change, Difference, Keep, Subject, Value};
+
+use super::names::Names;
+use super::support::{Evidence, Index};
+use super::values::Values;
+use super::{Post, Week};
+use crate::check::{is_garbled, wrong_language};
+use crate::links::References;
+use crate::week_plan::{last_day, shortened};
+use crate::words::{cut, is_near_copy};
+
+/// Nobody reads more.
+const PROBLEMS_MAX: usize = 6;
+/// Characters of one text that are compared. A longer one fails its networks' limits.
+const TEXT_MAX: usize = 5_000;
+/// Characters between quotation marks from which they are somebody's words rather than a name.
+const QUOTED_MIN: usize = 30;
+/// Characters at the start of the first source, which describe the business.
+const DESCRIPTION_MAX: usize = 300;
+/// In German, a shorter word after "in" is more often a noun than a place.
+const PLACE_MIN: usize = 6;
+
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Checked {
+    /// Its source's text is the words that support the post, one quotation a line.
+    pub topic: Topic,
+    pub problems: Vec<Problem>,
+    /// The day that the post is about, if that is over by the post's own.
+    pub past: Option<Date>,
+}
+
+pub struct Checker<'a> {
+    week: &'a Week,
+    index: Index,
+    /// The persona's name and region.
+    own: String,
+    /// The business's description, and the networks.
+    general: String,
+    /// The links, addresses and mentions that the business itself gives.
+    references: References,
+}
+
+impl std::fmt::Debug for Checker<'_> {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Checker").finish_non_exhaustive()
+    }
+}
+
+impl<'a> Checker<'a> {
+    pub fn new(week: &'a Week) -> Self {
+        let style = &week.persona.style;
+        let own = format!("{}\n{}", style.name, style.audience.as_ref().map_or("", |audience| &audience.region));
+        let networks = week.accounts.iter().map(|account| account.network.name());
+        let description =
+            week.sources.first().map(|first| cut(&first.topic.source.text, DESCRIPTION_MAX)).unwrap_or_default();
+        let general =
+            networks.chain([description.as_str(), "Facebook Instagram WhatsApp Google"]).collect::<Vec<_>>().join("\n");
+        let topics = week.sources.iter().map(|source| &source.topic);
+        let given = topics.flat_map(|topic| {
+            [topic.source.link.as_str(), if topic.kind == TopicKind::Trend { "" } else { &topic.source.text }]
+        });
+        let references = References::of(&given.chain([week.site.as_str()]).collect::<Vec<_>>().join("\n"));
+        Self { week, index: Index::new(&week.sources, &own), own, general, references }
+    }
+
+    /// `day` is when it goes out. `others` are the plan's earlier posts.
+    pub fn check(&self, post: &Post, day: Date, others: &[&str]) -> Checked {
+        let evidence = self.index.evidence(&post.support, post.source);
+        let source = evidence.source.and_then(|at| self.week.sources.get(at));
+        let (language, stored) = (self.week.language(), source.map_or(self.week.today, |source| source.stored));
+        let last = |text: &str| last_day(text, language.unwrap_or("en"), stored);
+        let event = last(&evidence.quotations.join("\n")).or_else(|| last(&evidence.near));
+
+        let mut problems: Vec<Problem> = evidence.unknown.iter().map(|words| invented(words)).collect();
+        problems.extend(
+            (post.support.is_empty() || (source.is_none() && problems.is_empty())).then(|| invented(&post.text)),
+        );
+        let values = Values::new(&self.index, &evidence, language, (day, event));
+        let names = Names::new(&self.index, &evidence, &self.own, &self.general, language);
+        for text in post.texts().map(|text| cut(text, TEXT_MAX)) {
+            problems.extend([values.problems(&text), names.problems(&text)].concat());
+        }
+        let words = cut(&post.words(), 2 * TEXT_MAX);
+        problems.extend(self.differences(&words, &evidence, &names));
+        problems.extend(self.misquotations(post, &names));
+        problems.extend(self.wrong_photo(post, &words));
+        problems.extend(self.form(post, &words, others));
+
+        let date = meaning::values(&words, language).into_iter().find(|fact| matches!(fact.value, Value::Date { .. }));
+        let is_announced = matches!(post.format, Some(Format::Event | Format::Reminder | Format::Offer) | None);
+        // a story may name a past date, but then with its year
+        let is_dateless = |event: &Date| date.is_some() && !words.contains(&event.year().to_string());
+        let past = event
+            .filter(|event| is_announced || is_dateless(event))
+            .into_iter()
+            .chain(source.and_then(|source| source.days.1));
+        let past = past.min().filter(|last| *last < day);
+        if let Some(past) = past {
+            problems.push(invented(
+                &date.and_then(|date| words.get(date.span).map(str::to_owned)).unwrap_or(past.to_string()),
+            ));
+        }
+        let mut listed = Vec::new();
+        for problem in problems {
+            if !listed.contains(&problem) && listed.len() < PROBLEMS_MAX {
+                listed.push(problem);
+            }
+        }
+        Checked { topic: self.topic(post, &evidence), problems: listed, past }
+    }
+
+    fn topic(&self, post: &Post, evidence: &Evidence) -> Topic {
+        let from = evidence.source.and_then(|at| self.week.sources.get(at)).map(|source| &source.topic);
+        let title = [Some(&post.title), post.card.get("headline"), Some(&post.text)]
+            .into_iter()
+            .flatten()
+            .find(|one| !one.is_empty());
+        let source = Text {
+            title: shortened(title.map_or("", String::as_str), 70),
+            text: evidence.quotations.join("\n").chars().take(Topic::TEXT_MAX).collect(),
+            link: from.map(|from| &from.source.link).filter(|link| !link.is_empty()).unwrap_or(&self.week.site).clone(),
+        };
+        let Some(from) = from else { return Topic { source, ..Topic::default() } };
+        let origin =
+            shortened(if from.origin.is_empty() { &from.source.title } else { &from.origin }, Draft::TITLE_MAX);
+        let (url, reason) = (from.url.clone(), from.reason.clone());
+        Topic { source, origin, url, reason, ..*from }
+    }
+
+    /// Reversed statements, new promises, swapped values and replaced names.
+    fn differences(&self, words: &str, evidence: &Evidence, names: &Names<'_>) -> Vec<Problem> {
+        let read = |text| meaning::Text::new(text, self.week.language());
+        let page = cut(evidence.source.map_or("", |source| self.index.text(source)), 2 * TEXT_MAX);
+        let (original, written) = (read(&evidence.near), read(words));
+        let background = [read(&evidence.around), read(&self.own), read(&page)];
+        let problem = |Difference { subject, change, certain }| match (subject, change) {
+            (Subject::Promise, Change::Added(span)) if certain => Some(invented(written.quote(&span))),
+            (Subject::Name, Change::Replaced(_, span))
+                if !certain && (span.len() < PLACE_MIN || names.is_known(written.quote(&span))) =>
+            {
+                None
+            }
+            (Subject::Name, Change::Replaced(from, to)) => {
+                Some(Problem::Changed { from: cut(original.quote(&from), 100), to: cut(written.quote(&to), 100) })
+            }
+            (Subject::Negation | Subject::Promise, Change::Replaced(from, to)) if certain => {
+                Some(Problem::Changed { from: cut(original.quote(&from), 100), to: cut(written.quote(&to), 100) })
+            }
+            (_, Change::Swapped(first, second)) if certain => Some(Problem::Swapped {
+                first: cut(written.quote(&first), 100),
+                second: cut(written.quote(&second), 100),
+            }),
+            _ => None,
+        };
+        meaning::compare(&original, &background, &written, Keep::Nothing).into_iter().filter_map(problem).collect()
+    }
+
+    /// Somebody's words must be exactly theirs.
+    fn misquotations(&self, post: &Post, names: &Names<'_>) -> Vec<Problem> {
+        let author = post.card.get("author");
+        if post.format != Some(Format::Quotation) && author.is_none() {
+            return Vec::new();
+        }
+        let in_text = [&post.text, &post.short]
+            .into_iter()
+            .flat_map(|text| text.split(['"', '“', '”', '„', '«', '»']).skip(1).step_by(2));
+        let quoted = in_text.filter(|words| words.chars().count() >= QUOTED_MIN);
+        let on_card = post.card.get("headline").filter(|_| author.is_some()).map(String::as_str);
+        let wrong = quoted.chain(on_card).filter(|words| !self.index.has_quotation(words));
+        let is_stranger = |author: &&str| {
+            author
+                .split([',', '('])
+                .next()
+                .is_some_and(|name| name.starts_with(char::is_uppercase) && !names.is_quoted(name))
+        };
+        wrong.chain(author.map(String::as_str).filter(is_stranger)).map(invented).collect()
+    }
+
+    /// A post about one person with the photo of another.
+    fn wrong_photo(&self, post: &Post, words: &str) -> Option<Problem> {
+        let photo = self.week.photos.iter().find(|photo| Some(photo.number) == post.photo)?;
+        let people = |text: &str| -> Vec<String> {
+            let names = meaning::names(text, self.week.language()).into_iter().filter(|name| name.is_person);
+            names
+                .filter_map(|name| text.get(name.span))
+                .filter(|name| !self.own.contains(name))
+                .map(str::to_owned)
+                .collect()
+        };
+        let caption = format!("{}\n{}", photo.context.lines().next().unwrap_or_default(), photo.alt);
+        let (shown, named) = (people(&caption), people(words));
+        let is_same =
+            shown.iter().any(|name| words.contains(name)) || named.iter().any(|name| photo.context.contains(name));
+        Some(Problem::Changed { from: shown.first()?.clone(), to: named.first()?.clone() }).filter(|_| !is_same)
+    }
+
+    /// Links, mentions, language, banned phrases, placeholders and repeats.
+    fn form(&self, post: &Post, words: &str, others: &[&str]) -> Vec<Problem> {
+        let (persona, mut problems) = (&self.week.persona, Vec::new());
+        let References { links, mentions } = References::of(words);
+        let bare = |link: &'_ str| link.trim_start_matches("www.").to_owned();
+        let links =
+            links.into_iter().filter(|(link, _)| !self.references.links.keys().any(|known| bare(known) == bare(link)));
+        problems.extend(links.map(|(_, link)| Problem::LinkAdded { link: cut(&link, 100) }));
+        let mentions = mentions.into_iter().filter(|(mention, _)| !self.references.mentions.contains_key(mention));
+        problems.extend(mentions.map(|(_, mention)| Problem::MentionAdded { mention: cut(&mention, 100) }));
+        problems.extend(post.texts().any(|text| is_garbled(persona, text)).then_some(Problem::Garbled));
+        problems.extend(wrong_language(persona, &post.text));
+        let written = Words::of(&format!("{words}\n{}", post.hashtags.join(" ")));
+        let banned = persona.banned().filter(|phrase| written.contains(phrase));
+        problems.extend(banned.map(|phrase| Problem::Banned { phrase: phrase.clone() }));
+        let mut earlier = persona.style.recent.iter().map(String::as_str).chain(others.iter().copied());
+        problems.extend(
+            earlier
+                .find(|other| is_near_copy(&post.text, other))
+                .map(|other| Problem::TooSimilar { to: cut(other, 50) }),
+        );
+        problems
+    }
+}
+
+fn invented(words: &str) -> Problem {
+    Problem::Invented { text: cut(words.trim(), 100) }
+}

@@ -1,0 +1,132 @@
+//! Reads JSON as chats write it and editors spoil it: with curly or unescaped quotes, raw line breaks, comments and stray commas.
+//!
+//! It never completes a value that was cut off, which is why no repair library does this job.
+
+use serde_json::{Map, Value};
+
+const DEPTH_MAX: usize = 4;
+/// Characters of a key.
+const KEY_MAX: usize = 24;
+const QUOTES: [char; 7] = ['"', '“', '”', '„', '\'', '‘', '’'];
+
+pub(super) struct Reader<'a> {
+    pub rest: &'a str,
+    /// Bytes that may still be read. A failed object is read again from inside, and this keeps that linear.
+    fuel: usize,
+}
+
+/// The key that `text` starts with, and what follows its colon. The key may be bare unless `is_quoted`.
+pub(super) fn key(text: &str, is_quoted: bool) -> Option<(&str, &str)> {
+    let text = text.trim_start();
+    let inner = text.strip_prefix(QUOTES).or((!is_quoted).then_some(text))?;
+    let end = inner.bytes().take(KEY_MAX).position(|byte| !byte.is_ascii_alphabetic() && byte != b'_')?;
+    let (name, rest) = inner.split_at_checked(end)?;
+    let rest = if inner.len() < text.len() { rest.strip_prefix(QUOTES)? } else { rest };
+    Some((name, rest.trim_start().strip_prefix(':')?)).filter(|_| !name.is_empty())
+}
+
+/// Whether a quotation mark before `rest` closes its string. Otherwise it is part of the text.
+fn closes(rest: &str, in_list: bool) -> bool {
+    let next = rest.trim_start();
+    let after_comma = next.strip_prefix(',').map(str::trim_start);
+    let ends = |text: &str| text.starts_with(if in_list { ']' } else { '}' }) || text.starts_with("//");
+    let is_new_line = rest.trim_start_matches(' ').starts_with('\n');
+    match after_comma {
+        _ if ends(next) => true,
+        Some(next) if in_list => ends(next) || next.starts_with(QUOTES),
+        Some(next) => ends(next) || key(next, !rest.starts_with(",\n")).is_some(),
+        // a comma is missing
+        None => is_new_line && if in_list { next.starts_with(QUOTES) } else { key(next, true).is_some() },
+    }
+}
+
+impl<'a> Reader<'a> {
+    pub(super) const fn new(text: &'a str) -> Self {
+        Self { rest: text, fuel: 8 * text.len() }
+    }
+
+    fn next(&mut self) -> Option<char> {
+        let mut letters = self.rest.chars();
+        let letter = letters.next()?;
+        self.fuel = self.fuel.checked_sub(letter.len_utf8())?;
+        self.rest = letters.as_str();
+        Some(letter)
+    }
+
+    /// Skips white space, commas and comments, and returns what comes next.
+    fn peek(&mut self) -> Option<char> {
+        loop {
+            match self.rest.chars().next()? {
+                '/' if self.rest.starts_with("//") => while self.next()? != '\n' {},
+                letter if letter.is_whitespace() || letter == ',' => drop(self.next()?),
+                letter => return Some(letter),
+            }
+        }
+    }
+
+    /// The object that starts here, if it is whole and has none of the `wrappers`, whose contents the caller reads one by one.
+    pub(super) fn object(&mut self, depth: usize, wrappers: &[&str]) -> Option<Map<String, Value>> {
+        self.next().filter(|_| depth < DEPTH_MAX)?;
+        let mut fields = Map::new();
+        while self.peek()? != '}' {
+            let (name, rest) = key(self.rest, false).filter(|(name, _)| !wrappers.contains(name))?;
+            self.rest = rest;
+            fields.insert(name.to_ascii_lowercase(), self.value(depth + 1, false)?);
+        }
+        self.next().map(|_| fields)
+    }
+
+    pub(super) fn value(&mut self, depth: usize, in_list: bool) -> Option<Value> {
+        match self.peek()? {
+            '{' => self.object(depth, &[]).map(Value::Object),
+            '[' => {
+                self.next().filter(|_| depth < DEPTH_MAX)?;
+                let mut items = Vec::new();
+                while self.peek()? != ']' {
+                    items.push(self.value(depth + 1, true)?);
+                }
+                self.next().map(|_| Value::Array(items))
+            }
+            quote if QUOTES.contains(&quote) => self.string(in_list).map(Value::String),
+            _ => {
+                let mut word = String::new();
+                while self.rest.starts_with(|letter: char| letter.is_ascii_alphanumeric() || "+-.".contains(letter)) {
+                    word.push(self.next()?);
+                }
+                let is_nothing = ["null", "None", "false"].contains(&word.as_str());
+                (!word.is_empty()).then_some(if is_nothing { Value::Null } else { Value::String(word) })
+            }
+        }
+    }
+
+    fn string(&mut self, in_list: bool) -> Option<String> {
+        let closing: &[char] = match self.next()? {
+            '"' => &['"'],
+            '\'' | '‘' | '’' => &['\'', '‘', '’'],
+            _ => &['"', '“', '”'],
+        };
+        let mut units: Vec<u16> = Vec::new();
+        loop {
+            let letter = match self.next()? {
+                quote if closing.contains(&quote) && closes(self.rest, in_list) => break,
+                // this string was cut off, and the answer starts again
+                '{' if key(self.rest, true).is_some() => return None,
+                '`' if self.rest.starts_with("``") => return None,
+                '\\' => match self.next()? {
+                    'n' => '\n',
+                    't' => ' ',
+                    'r' | 'b' | 'f' => continue,
+                    'u' => {
+                        let digits: String = (0..4).map(|_| self.next()).collect::<Option<_>>()?;
+                        units.push(u16::from_str_radix(&digits, 16).ok()?);
+                        continue;
+                    }
+                    other => other,
+                },
+                other => other,
+            };
+            units.extend_from_slice(letter.encode_utf16(&mut [0; 2]));
+        }
+        Some(String::from_utf16_lossy(&units))
+    }
+}

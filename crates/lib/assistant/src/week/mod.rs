@@ -1,0 +1,128 @@
+//! A week that a writer plans and code checks (ADR 189). No model and no I/O.
+//!
+//! [`Week::brief`] is the whole prompt. [`Plan::read`] takes the answer as people paste it, [`Checker::check`] compares each post
+//! with its sources, and [`Week::versions`] and [`Post::slides`] lay it out for each account.
+
+mod answer;
+mod brief;
+mod check;
+mod formats;
+mod json;
+mod layout;
+mod material;
+mod names;
+mod rows;
+mod support;
+mod values;
+
+use domain::account::Account;
+use domain::document::plan_memory::Lesson;
+use domain::document::planned_draft::{Format, Topic};
+use domain::id::MediaId;
+use jiff::civil::{Date, DateTime};
+
+pub use self::answer::{Plan, Post, Unreadable};
+pub use self::brief::follow_up;
+pub use self::check::{Checked, Checker};
+pub use self::layout::Version;
+use crate::Brief;
+
+/// Everything that a writer is told, and that its plan is checked against.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Week {
+    /// The answer repeats it, which shows whose plan it is.
+    pub code: String,
+    pub today: Date,
+    /// The persona's name, voice, audience and language.
+    pub persona: Brief,
+    /// Its home page. May be empty.
+    pub site: String,
+    pub accounts: Vec<Account>,
+    pub sources: Vec<Source>,
+    pub photos: Vec<Photo>,
+    pub slots: Vec<Slot>,
+    /// Topics that were posted, planned or discarded lately.
+    pub used: Vec<Topic>,
+    /// The latest published posts.
+    pub published: Vec<String>,
+    pub lessons: Vec<Lesson>,
+    /// How many drafts of a format the user kept, and how many they discarded.
+    pub formats: Vec<(Format, usize, usize)>,
+}
+
+impl Week {
+    pub fn new(code: String, today: Date, persona: Brief, accounts: Vec<Account>) -> Self {
+        Self {
+            code,
+            today,
+            persona,
+            site: String::new(),
+            accounts,
+            sources: Vec::new(),
+            photos: Vec::new(),
+            slots: Vec::new(),
+            used: Vec::new(),
+            published: Vec::new(),
+            lessons: Vec::new(),
+            formats: Vec::new(),
+        }
+    }
+
+    /// An ISO 639-1 code.
+    fn language(&self) -> Option<&str> {
+        self.persona.language.as_ref().map(|code| code.as_str())
+    }
+}
+
+/// A page, a file, a note, an idea, a campaign, an article or a trend.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Source {
+    /// Its `source` has the whole text, and the link for posts about it.
+    pub topic: Topic,
+    /// When it was read or written, which settles dates without a year.
+    pub stored: Date,
+    /// The first and the last day for a post about it.
+    pub days: (Option<Date>, Option<Date>),
+}
+
+impl Source {
+    pub const fn new(topic: Topic, stored: Date, days: (Option<Date>, Option<Date>)) -> Self {
+        Self { topic, stored, days }
+    }
+}
+
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Photo {
+    pub media: MediaId,
+    pub number: u32,
+    pub alt: String,
+    /// The text of its own box on the page that it came from.
+    pub context: String,
+    /// That page's URL.
+    pub page: String,
+}
+
+impl Photo {
+    /// Its number follows from the file, so that a plan needs no record of its brief.
+    pub fn new(media: MediaId, alt: String) -> Self {
+        let hash = media.to_string().bytes().fold(0_u32, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()));
+        Self { media, number: 1_000 + hash % 9_000, alt, context: String::new(), page: String::new() }
+    }
+}
+
+#[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
+pub struct Slot {
+    pub local: DateTime,
+    /// The position of the source that its post must be about.
+    pub source: Option<usize>,
+}
+
+impl Slot {
+    pub const fn new(local: DateTime, source: Option<usize>) -> Self {
+        Self { local, source }
+    }
+}

@@ -1,0 +1,126 @@
+//! A writer's answer as people paste it.
+
+use assistant::week::{Plan, Unreadable};
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+use serde_json::json;
+
+use crate::week_checks::week;
+
+const TEXTS: [&str; 3] =
+    ["Rye is back, and it's dense.\n\nCome by! 🥖", "Ask for the \"Quay\" loaf, it keeps.", "Größe: groß"];
+
+fn answer() -> String {
+    let post = |(day, text): (usize, &&str)| {
+        json!({ "slot": format!("2030-01-0{} 10:00", day + 7), "format": "Behind the scenes", "text": text, "source": "S2",
+            "support": ["one, two", "three"], "photo": 4821, "card": { "headline": "Rye" } })
+    };
+    let posts: Vec<_> = TEXTS.iter().enumerate().map(post).collect();
+    serde_json::to_string_pretty(&json!({ "plan": "a1b2c3-20300107", "writer": "Scribe 2", "posts": posts })).unwrap()
+}
+
+fn texts(plan: &Plan) -> Vec<String> {
+    plan.posts.iter().map(|post| post.text.replace(['“', '”'], "\"")).collect()
+}
+
+#[test]
+fn an_answer_reads_the_same_however_it_was_copied() {
+    let clean = Plan::read(&answer()).unwrap();
+    assert_eq!((clean.code.as_deref(), clean.writer.as_str()), (Some("a1b2c3-20300107"), "Scribe 2"));
+    assert_eq!(
+        (clean.posts[0].source, clean.posts[0].photo, texts(&clean)),
+        (Some(1), Some(4821), TEXTS.map(String::from).into())
+    );
+    let mut opens = false;
+    let mut curl = |letter: char| match letter {
+        '"' => {
+            opens = !opens;
+            if opens { '“' } else { '”' }
+        }
+        other => other,
+    };
+    let answer = answer();
+    for (how, pasted) in [
+        ("prose", format!("Sure! Here's the plan {{as asked}}:\n```json\n{answer}\n```\nWant \"more\"? [Say so]")),
+        ("curly quotes", answer.chars().map(&mut curl).collect()),
+        ("Windows", format!("\u{feff}{}", answer.replace('\n', "\r\n").replace("  ", "\u{a0}\u{a0}"))),
+        ("email", answer.lines().map(|line| format!("> {line}\n")).collect()),
+        ("one line", answer.replace('\n', " ")),
+        ("trailing commas", answer.replace("\n    }", ",\n    }").replace("\n  ]", ",\n  ]")),
+        ("raw quotes and breaks", answer.replace("\\\"", "\"").replace("\\n", "\n")),
+        ("comments", answer.replace("4821,", "4821, // the loaf")),
+        ("escapes", answer.replace('🥖', "\\ud83e\\udd56").replace('[', "\\[").replace(']', "\\]")),
+        (
+            "citations",
+            answer
+                .replace("dense.", "**dense**. [cite: 3]")
+                .replace("keeps.", "keeps.:contentReference[oaicite:0]{index=0}"),
+        ),
+        ("conversation", format!("{}\n\nThe chat said:\n{answer}", week().brief())),
+        ("twice", answer.repeat(2)),
+    ] {
+        let plan = Plan::read(&pasted).unwrap_or_else(|why| panic!("{how}: {why:?}"));
+        assert_eq!((texts(&plan), &plan.code, plan.is_incomplete), (texts(&clean), &clean.code, false), "{how}");
+        assert_eq!(
+            (&plan.posts[2].support, &plan.posts[2].card),
+            (&clean.posts[2].support, &clean.posts[2].card),
+            "{how}"
+        );
+    }
+}
+
+#[test]
+fn an_answer_that_is_cut_anywhere_keeps_its_whole_posts_and_no_half_one() {
+    let (answer, whole) = (answer(), Plan::read(&answer()).unwrap().posts);
+    for (end, _) in answer.char_indices().skip(answer.find("\"posts\":").unwrap() + 8) {
+        let start = answer.get(..end).unwrap();
+        let count = start.matches("\n    }").count();
+        match Plan::read(start) {
+            Ok(plan) => assert_eq!(
+                (plan.posts.as_slice(), plan.is_incomplete),
+                (&whole[..count], !start.contains("\n  ]")),
+                "{start}"
+            ),
+            Err(why) => assert_eq!((why, count), (Unreadable::CutOff, 0), "{start}"),
+        }
+    }
+    let start = answer.split_once("loaf, it").unwrap().0;
+    assert_eq!(Plan::read(&format!("{start}\n\nSorry, here it is again:\n{answer}")).unwrap().posts, whole);
+}
+
+#[test]
+fn what_is_no_plan_says_why() {
+    assert_eq!(Plan::read("Monday: post about rye. {\"text\": 3}"), Err(Unreadable::NoPlan));
+    assert_eq!(Plan::read(&week().brief()), Err(Unreadable::IsBrief));
+    let many: String = (0..40).map(|number| format!("{{\"format\": \"tip\", \"text\": \"Tip {number}\"}}")).collect();
+    assert_eq!(Plan::read(&many), Err(Unreadable::TooLarge));
+}
+
+#[test]
+fn hostile_nesting_is_read_in_linear_time() {
+    for piece in ["{a:\"x", "{\"a\":[", "{a:'\" \" ", "\"slot\"", "{\"a\":\"【"] {
+        assert!(Plan::read(&piece.repeat(200_000 / piece.len())).is_err());
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 256, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+    #[test]
+    fn any_sentence_survives_json(text in "[a-zé🥖][a-zé🥖 ,.:'\"“”\\\\/]{0,40}[a-zé🥖]") {
+        let plan = Plan::read(&json!({ "slot": "2030-01-07 10:00", "text": text }).to_string()).unwrap();
+        let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
+        prop_assert_eq!(words(&plan.posts[0].text), words(&text));
+    }
+
+    #[test]
+    fn a_damaged_answer_is_read_and_checked_without_a_panic(at in 0..900_usize, length in 0..30_usize, junk in "[\\PC\"{}\\[\\],:\\\\]{0,12}") {
+        let letters: Vec<char> = answer().chars().collect();
+        let damaged: String = letters.iter().copied().take(at).chain(junk.chars()).chain(letters.iter().copied().skip(at + length)).collect();
+        let week = week();
+        for post in Plan::read(&damaged).map(|plan| plan.posts).unwrap_or_default() {
+            let checked = assistant::week::Checker::new(&week).check(&post, week.today, &[]);
+            prop_assert!(!checked.problems.is_empty(), "no source has its words");
+        }
+    }
+}

@@ -1,0 +1,75 @@
+//! A week that a writer plans: any capable model, in a chat or as an agent. It gets one brief, and answers with one plan.
+//!
+//! `persona` may be left out if the call is for one, or if there is only one.
+
+use domain::id::{AccountId, MediaId, PersonaId, PostId};
+use domain::mutation::When;
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+
+/// The prompt with which any capable model plans a week: the business, its facts, photos and free slots. It stores and sends nothing.
+///
+/// A slot counts as free if its planned draft is neither kept nor edited. It is refused for a persona that only local models may see.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct GetWeekBrief {
+    pub persona: Option<PersonaId>,
+    /// Some of the persona's accounts; empty for all of them.
+    pub accounts: Vec<AccountId>,
+    /// The first day, at most a year ahead. By default the week starts now.
+    pub from: Option<Date>,
+    /// Also draws the photos with their numbers as one picture.
+    pub contact_sheet: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WeekBrief {
+    /// The whole prompt.
+    pub text: String,
+    pub slots: Vec<When>,
+    /// The photos that the text lists, each with its number.
+    pub photos: Vec<(u32, MediaId)>,
+    /// A JPEG as a `data:` URL, if it was asked for and there are photos.
+    pub contact_sheet: Option<String>,
+}
+
+/// Turns a writer's answer to `get_week_brief` into checked drafts with pictures. It schedules nothing, and a repeat adds nothing.
+///
+/// A post replaces its slot's planned draft unless that was kept or edited. An answer without a whole post, or for another persona,
+/// is refused with a `message` in the user's language.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ImportWeekPlan {
+    pub persona: Option<PersonaId>,
+    /// The answer as it was copied, with any prose around it. At most 200,000 characters.
+    pub text: String,
+    /// As in `get_week_brief`.
+    pub accounts: Vec<AccountId>,
+    /// The name of the model that wrote it. By default, the one that the answer gives.
+    pub model: String,
+}
+
+impl ImportWeekPlan {
+    /// Characters of `text`.
+    pub const TEXT_MAX: usize = 200_000;
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WeekImported {
+    /// The drafts that were added or replaced, by time.
+    pub added: Vec<PostId>,
+    /// How many of the answer's posts were there already.
+    pub unchanged: u32,
+    /// The drafts that failed a check. `schedule_planned_drafts` leaves them until they are kept or edited.
+    pub doubtful: Vec<PostId>,
+    /// What else the user should know, in their language: the answer was cut off, or a post got another time.
+    pub notes: Vec<String>,
+    /// A message for the same writer that asks for the missing posts and for corrections. Import its answer too.
+    pub follow_up: Option<String>,
+    /// To take it all back, pass each to `undo`, in this order.
+    pub undo: Vec<u64>,
+}
