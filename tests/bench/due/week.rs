@@ -47,7 +47,9 @@ fn week(site: &Site, more_text: usize) -> [f64; 2] {
         );
     }
     let mut proposal = call("propose_persona", json!({ "url": site.url() }))["proposal"].take();
-    let section = |number: usize| format!("# Loaf {number}\nOur loaf {number} is baked on stone, and costs £{}.20.\n", number % 9 + 1);
+    let section = |number: usize| {
+        format!("# Loaf {number}\nOur loaf {number} is baked on stone, and costs £{}.20.\n", number % 9 + 1)
+    };
     let text: String = (0..more_text / section(1_000).len()).map(section).collect();
     proposal["facts"].as_array_mut().unwrap().push(json!({ "title": "Loaves", "text": text }));
     call("accept_persona", json!({ "proposal": proposal }));

@@ -20,7 +20,8 @@ fn brief(program: &impl Program, persona: &Value) -> Value {
 fn answer(brief: &Value) -> Value {
     let slot = |at: usize| brief["slots"][at]["local"].as_str().unwrap().replace('T', " ");
     let code = brief["text"].as_str().unwrap().split("\"plan\": \"").nth(1).unwrap().split('"').next().unwrap();
-    let slides = ["Dough", "Butter", "Knot", "Oven"].map(|step| json!({ "headline": step, "text": format!("Then comes the {}.", step.to_lowercase()) }));
+    let slides = ["Dough", "Butter", "Knot", "Oven"]
+        .map(|step| json!({ "headline": step, "text": format!("Then comes the {}.", step.to_lowercase()) }));
     json!({ "plan": code, "writer": "Scribe", "posts": [
         { "slot": slot(0), "format": "offer", "title": "Rye", "text": RYE, "hashtags": ["rye"], "support": ["Our seeded rye costs £5.20"],
             "card": { "headline": "Seeded rye", "price": "£5.20" } },
@@ -38,7 +39,8 @@ fn paste(program: &impl Program, persona: &Value, text: &str) -> Value {
 /// What each account gets, in the order of the persona's accounts.
 fn contents(program: &impl Program, draft: &Value) -> Vec<Value> {
     let draft = stored(program, draft)["draft"].take();
-    let content = |target: &Value| if target["variant"].is_null() { draft["base"].clone() } else { target["variant"].clone() };
+    let content =
+        |target: &Value| if target["variant"].is_null() { draft["base"].clone() } else { target["variant"].clone() };
     list(&draft["targets"]).iter().map(content).collect()
 }
 
@@ -47,18 +49,32 @@ fn a_pasted_answer_replaces_the_rules_drafts_after_a_restart_and_adds_nothing_tw
     let scene = Scene::bare();
     let persona = set_up(&scene.laptop, &["instagram", "x"]);
     plan(&scene.laptop);
-    let (before, text) = (drafts(&scene.laptop), format!("Here you go:\n```json\n{:#}\n```", answer(&brief(&scene.laptop, &persona))));
+    let (before, text) =
+        (drafts(&scene.laptop), format!("Here you go:\n```json\n{:#}\n```", answer(&brief(&scene.laptop, &persona))));
     let scene = scene.restarted();
     let imported = paste(&scene.laptop, &persona, &text);
-    assert_eq!(json!([list(&imported["added"]).len(), imported["doubtful"], imported["follow_up"]]), json!([3, [], null]));
+    assert_eq!(
+        json!([list(&imported["added"]).len(), imported["doubtful"], imported["follow_up"]]),
+        json!([3, [], null])
+    );
     let week = drafts(&scene.laptop);
-    assert_eq!(json!([week.len(), week[0]["model"], week[0]["topic"]["source"]["text"]]), json!([3, "Scribe", "Our seeded rye costs £5.20."]));
+    assert_eq!(
+        json!([week.len(), week[0]["model"], week[0]["topic"]["source"]["text"]]),
+        json!([3, "Scribe", "Our seeded rye costs £5.20."])
+    );
     assert_eq!(stored(&scene.laptop, &week[0])["draft"]["labels"], json!(["Offer"]));
-    let shape = |content: &Value| json!([list(&content["parts"]).len(), list(&content["parts"][0]["images"]).len(), content["options"]["x"]["poll"]]);
+    let shape = |content: &Value| {
+        json!([
+            list(&content["parts"]).len(),
+            list(&content["parts"][0]["images"]).len(),
+            content["options"]["x"]["poll"]
+        ])
+    };
     let shapes = |at: usize| Value::from_iter(contents(&scene.laptop, &week[at]).iter().map(shape));
     assert_eq!(shapes(1), json!([[1, 5, null], [5, 1, null]]), "a carousel on Instagram is a thread on X");
     assert_eq!(shapes(2), json!([[1, 1, null], [1, 0, ["On the terrace", "At home"]]]));
-    let texts: Vec<Value> = contents(&scene.laptop, &week[0]).iter().map(|content| content["parts"][0]["text"].clone()).collect();
+    let texts: Vec<Value> =
+        contents(&scene.laptop, &week[0]).iter().map(|content| content["parts"][0]["text"].clone()).collect();
     assert_eq!(texts, [format!("{RYE}\n\n#rye"), RYE.to_owned()]);
     assert_eq!(scene.ask("list_plan_lessons", json!({}))["discarded"], 0, "the user has discarded nothing");
 
@@ -85,7 +101,10 @@ fn a_cut_off_or_doubtful_answer_gets_a_follow_up_and_a_wrong_one_changes_nothing
     assert_eq!(json!([week.len(), imported["doubtful"]]), json!([2, [week[0]["post"]]]));
     assert!(imported["notes"][0].as_str().unwrap().contains("1 post is missing"), "{imported}");
     let follow_up = imported["follow_up"].as_str().unwrap();
-    assert!(follow_up.contains("“£4.20” instead of “£5.20”") && follow_up.contains("this post is missing"), "{follow_up}");
+    assert!(
+        follow_up.contains("“£4.20” instead of “£5.20”") && follow_up.contains("this post is missing"),
+        "{follow_up}"
+    );
     assert_eq!(schedule(&scene.laptop, &week[..1])["scheduled"], json!([]));
 
     let other = add_persona(&scene.laptop, "Gym", &json!([]));
@@ -107,8 +126,14 @@ fn a_cut_off_or_doubtful_answer_gets_a_follow_up_and_a_wrong_one_changes_nothing
 
     edit(&scene.laptop, &week[1], "My own words.");
     let corrected = paste(&scene.laptop, &persona, &good);
-    assert_eq!(json!([list(&corrected["added"]).len(), corrected["unchanged"], corrected["doubtful"]]), json!([2, 1, []]));
-    assert_eq!(Vec::from_iter(drafts(&scene.laptop).iter().take(2).map(|draft| draft["text"].clone())), [RYE, "My own words."]);
+    assert_eq!(
+        json!([list(&corrected["added"]).len(), corrected["unchanged"], corrected["doubtful"]]),
+        json!([2, 1, []])
+    );
+    assert_eq!(
+        Vec::from_iter(drafts(&scene.laptop).iter().take(2).map(|draft| draft["text"].clone())),
+        [RYE, "My own words."]
+    );
     scene.ask("set_local_only", json!({ "persona": persona, "local_only": true }));
     assert_eq!(scene.fault("get_week_brief", json!({ "persona": persona })), "local_only");
 }
@@ -120,7 +145,10 @@ fn a_post_keeps_every_sentence_its_photo_and_its_link_and_moves_if_its_slot_is_t
     let page = json!({ "title": "Tarts", "text": "Our quince tart is back for the winter.", "url": "https://bakery.example.com/tarts" });
     scene.ask("accept_persona", json!({ "proposal": { "persona": persona, "name": "Bakery", "facts": [page] } }));
     let photo = ada::import(&scene.laptop, "tart.png", &picture::png(900, 600, 1)).unwrap()["id"].take();
-    scene.ask("edit_media", json!({ "media": photo, "text": { "name": "tart.png", "alt": "A quince tart", "folder": "", "tags": [] } }));
+    scene.ask(
+        "edit_media",
+        json!({ "media": photo, "text": { "name": "tart.png", "alt": "A quince tart", "folder": "", "tags": [] } }),
+    );
     let brief = scene.ask("get_week_brief", json!({ "from": next_week(), "contact_sheet": true }));
     assert!(brief["contact_sheet"].as_str().unwrap().starts_with("data:image/jpeg") && brief["photos"][0][1] == photo);
     let mut plan = answer(&brief);
@@ -164,7 +192,10 @@ fn a_capable_model_plans_the_week_and_gets_its_doubtful_post_back_once() {
 
     scene.model.will([Reply::error(401, "no")]);
     let failed = scene.ask("draft_week", json!({ "from": next_week() + jiff::Span::new().days(7) }));
-    assert!(failed["stopped"]["model"] == "bad_key" && failed["added"] != json!([]), "the rules still make drafts: {failed}");
+    assert!(
+        failed["stopped"]["model"] == "bad_key" && failed["added"] != json!([]),
+        "the rules still make drafts: {failed}"
+    );
 }
 
 #[test]
@@ -177,12 +208,20 @@ fn a_local_model_plans_only_if_the_brief_fits_and_it_has_not_failed() {
         scene.model.will_say(&[answer]);
         let added = plan(&scene.laptop)["added"].take();
         scene.ask("discard_planned_drafts", json!({ "posts": added }));
-        scene.model.take_requests().iter().filter(|request| String::from_utf8_lossy(&request.body).contains("Brief for a week")).count()
+        scene
+            .model
+            .take_requests()
+            .iter()
+            .filter(|request| String::from_utf8_lossy(&request.body).contains("Brief for a week"))
+            .count()
     };
     assert_eq!(briefs("Rye is back."), 0);
     scene.model.set_context(32_768);
     assert_eq!((briefs(&good), briefs("What a lovely bakery!")), (1, 1));
-    scene.ask("save_fact", json!({ "persona": persona, "title": "More", "text": "# Plum cake\nOur plum cake costs £3.10 a slice." }));
+    scene.ask(
+        "save_fact",
+        json!({ "persona": persona, "title": "More", "text": "# Plum cake\nOur plum cake costs £3.10 a slice." }),
+    );
     assert_eq!(briefs(&good), 0);
 }
 

@@ -30,7 +30,7 @@ name in the post, on its card or in its slides must be in one of these quotation
 Software checks this, and holds back a post that fails.
 - Plain text only: no Markdown, links, @mentions or \"link in bio\". The link to the source's page is added for you.
 - Every post needs a picture: a `photo`, a `card` with a few words in the brand's colours, or both. Words on cards have no emoji.
-- If the material is too thin for a good post in every slot, leave slots out.";
+- Fill every slot. Leave one out only if you would have to invent or repeat something.";
 
 const PHOTO_RULE: &str = "Use a photo where it fits, each only once. Choose one for a named person or a particular product only if \
 its description or the text beside it shows that it is that one. If a contact sheet is attached, it shows the photos under these \
@@ -38,8 +38,8 @@ numbers: go by what you see. Without it, take an undescribed photo only for a ge
 photo that has words of its own.";
 
 const FIELDS: &str = "\
-- `card`: `headline` (up to 60 characters) and, if they help, `text` (up to 100), `price` (only the amount) for an offer, `date` and \
-`place` for an event, or `items` (up to 5 short lines). For a quotation, `headline` is the exact words (up to 200 characters) and \
+- `card`: `headline` (up to 60 characters) and, if they help, `text` (up to 100, line breaks are kept), `price` (only the amount) for an offer, `date` and \
+`place` for an event, or `items` (a numbered list of up to 5 short lines, so not for hours or prices). A quotation has no photo: its `headline` is the exact words (up to 200 characters) and \
 `author` who said them.
 - `slides`: each has a `headline` (up to 50 characters) and a `text` (up to 180). Some networks show them as a thread.
 - Leave out the fields that a post doesn't need.";

@@ -141,14 +141,15 @@ impl Post {
         self.card.get("headline").unwrap_or(&self.title).lines().next().unwrap_or(first_line)
     }
 
-    /// Its card, or its carousel. Empty if the photo is shown as it is. The first one shows the photo if `shows_photo`.
+    /// Its card, or its carousel. Empty if the photo is shown as it is. Also returns whether the first slide shows the photo.
     pub fn slides(&self, has_photo: bool) -> (Vec<Slide>, bool) {
         let has = |id: &str| self.card.contains_key(id);
         let (template, ids, shows_photo): (_, &[&str], _) = match () {
             () if !self.slides.is_empty() => ("carousel_first", &["text"], true),
             () if !self.poll.is_empty() || has("items") => ("list", &["items"], false),
             () if has_photo && self.card.is_empty() => return (Vec::new(), false),
-            () if has("author") => ("quote", &["author"], true),
+            // its photo would pass for the author's portrait
+            () if has("author") => ("quote", &["author"], false),
             () if has("date") => ("event", &["date", "place"], true),
             () if has("price") => ("offer", &["price", "text"], true),
             () if has_photo => ("photo_panel", &["text"], true),

@@ -7,6 +7,7 @@ use contract::image_cards::{CardWarning, RenderCard};
 use contract::week_plan::{PictureKind, Topic};
 use domain::document::planned_draft::Proposal;
 use domain::id::MediaId;
+use domain::image_cards::{Scheme, Style};
 use domain::post::{Content, Draft};
 use engine_core::errors::storage;
 
@@ -16,6 +17,8 @@ use crate::ai::writer::Written;
 
 /// Pixels of a photo's longer side below which a card would show it blurred.
 const ON_CARD_MIN: u32 = 700;
+/// Plain cards take turns, so that a week of them doesn't look like one card.
+const SCHEMES: [Scheme; 3] = [Scheme::Brand, Scheme::Tint, Scheme::Light];
 
 /// The content that most accounts share, of those that get the whole text.
 fn base(versions: &[Version]) -> Option<&Version> {
@@ -77,7 +80,7 @@ impl Planner {
         let file = self.call.engine.store.media(&Vec::from_iter(photo)).await.map_err(|error| storage(&error))?.pop();
         let is_sharp = file.as_ref().is_some_and(|file| file.width.max(file.height) >= ON_CARD_MIN);
         let (mut slides, mut shows_photo) = post.slides(file.is_some());
-        if slides.is_empty() || (shows_photo && !is_sharp && slides.len() == 1 && !post.card.contains_key("author")) {
+        if slides.is_empty() || (shows_photo && !is_sharp && slides.len() == 1) {
             match self.show_photo(draft, photo, &post.alt, &topic.source.title).await {
                 Ok(true) => return Ok(Some(PictureKind::Photo)),
                 Ok(false) => {}
@@ -90,7 +93,11 @@ impl Planner {
         if let Some(first) = slides.first_mut().filter(|_| shows_photo) {
             first.photo = photo;
         }
-        match engine_cards::add_card(&self.call, draft, RenderCard { slides, ..RenderCard::default() }).await {
+        let is_statement = slides.first().is_some_and(|first| first.template == "statement");
+        let scheme =
+            post.day.and_then(|day| SCHEMES.get(usize::from(day.day_of_year().unsigned_abs()) % SCHEMES.len()));
+        let style = Some(Style { scheme: scheme.copied().filter(|_| is_statement), ..Style::default() });
+        match engine_cards::add_card(&self.call, draft, RenderCard { slides, style, ..RenderCard::default() }).await {
             Ok(card) => {
                 let problem = |warning: &CardWarning| match warning {
                     CardWarning::TextCut { .. } => Some(Problem::CutOff),
