@@ -111,10 +111,17 @@ fn resolve(values: &[Fact], fact: &Fact, month: u32, day: u32, stored: Date) -> 
         return Date::new(year, month, day).ok();
     }
     let weekdays = weekdays_of(values, fact);
-    let latest_first =
-        || [1, 0, -1, -2].into_iter().filter_map(|years| Date::new(stored.year() + years, month, day).ok());
-    let on_weekday =
-        weekdays.and_then(|days| latest_first().find(|one| days & (1 << one.weekday().to_monday_zero_offset()) != 0));
     let latest = stored.saturating_add(AHEAD_DAYS.days());
-    on_weekday.or_else(|| latest_first().find(|one| *one <= latest))
+    let days = [1, 0, -1, -2].into_iter().filter_map(|years| Date::new(stored.year() + years, month, day).ok());
+    let mut latest_first = days.filter(|one| *one <= latest);
+    match weekdays {
+        // if no recent year has the day on that weekday, it is older
+        Some(weekdays) => {
+            let mut matching = latest_first.clone();
+            matching
+                .find(|one| weekdays & (1 << one.weekday().to_monday_zero_offset()) != 0)
+                .or(latest_first.next_back())
+        }
+        None => latest_first.next(),
+    }
 }

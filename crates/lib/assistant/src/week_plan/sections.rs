@@ -151,7 +151,8 @@ impl Section<'_> {
         let is_own = self.speaker.is_subject_of(&text, usize::MAX)
             || (above != Above::Question && self.speaker.is_subject_of(title, 1));
         let is_complete = lines.iter().take(2).any(|line| text.ends_with(unlabelled(line.text)));
-        let is_only_begun = !is_complete && split(&text).len() < 2;
+        let goes_on = !is_complete || lines.get(1).is_some_and(|next| is_whole(next.text) && !is_question(next.text));
+        let is_only_begun = goes_on && split(&text).len() < 2;
         // such as "Opportunities", which only sorts the page
         let is_label = !is_about_it && subject.len() < 2;
         let doubts = 2 * usize::from(!is_complete) + usize::from(!is_about_it && !is_own) + usize::from(is_label);
