@@ -72,7 +72,7 @@ impl Section<'_> {
             own.extend(match line.name {
                 Some(name) if name == self.heading() && lines.len() > 1 => None,
                 Some(name) => self.item(name, line.text),
-                None if is_question(line.text) => self.titled(line.text, rest.get(1..).unwrap_or_default()),
+                None if self.is_heading(line.text) => self.titled(line.text, rest.get(1..).unwrap_or_default()),
                 None => self.labelled_event(line.text).or_else(|| self.untitled(rest, at)),
             });
         }
@@ -129,6 +129,11 @@ impl Section<'_> {
         (is_fit && text.chars().count() >= TITLED_MIN).then(|| Found::new(heading, text, 10))
     }
 
+    /// A question, or a title in a pasted text, which has no marks for it.
+    fn is_heading(&self, line: &str) -> bool {
+        is_question(line) || (!self.is_page() && !is_whole(line) && line.split_whitespace().count() <= 5)
+    }
+
     /// Such as "Saturday 19 June, 10am".
     fn is_date_line(&self, text: &str) -> bool {
         let is_day = |fact: &meaning::Fact| matches!(fact.value, Value::Date { day: Some(_), .. });
@@ -178,11 +183,14 @@ impl Section<'_> {
         let heading = Phrases::of(self.heading());
         // a later paragraph goes on with its heading's subject
         let is_free = self.speaker.is_own_name(self.heading()) && !heading.has_listed("furniture");
-        let text = self.paragraph(lines.get(..1).filter(|_| is_free)?, Above::Nothing, POST_MAX)?;
+        // a note may start with any subject
+        let above = if self.is_page() { Above::Nothing } else { Above::Subject("") };
+        let text = self.paragraph(lines.get(..1).filter(|_| is_free)?, above, POST_MAX)?;
         // a later "we" may be in the middle of a story
         let starts = place == 0 || !self.is_page() || (self.speaker.is_named_in(&text) && substance(&text) > 0);
+        let is_offer = !self.is_page() && self.has(&text, Kind::Money) && !Phrases::of(&text).has_listed("extra");
         let quality = substance(&text) + if place == 0 { 4 } else { -4 };
-        (starts && text.chars().count() >= UNTITLED_MIN).then(|| Found::new("", text, quality))
+        (starts && (is_offer || text.chars().count() >= UNTITLED_MIN)).then(|| Found::new("", text, quality))
     }
 
     /// "Jazz brunch: a trio plays on 23 May 2027."

@@ -11,10 +11,14 @@ const TODAY: Date = date(2027, 5, 10);
 const PAGE: &str = "https://reed.example/boats";
 
 fn candidates(text: &str, language: &str) -> Vec<Candidate> {
-    let (index, url) = (facts::Index::new(&[facts::Source { text, ..Default::default() }]), format!("{PAGE}#details"));
+    candidates_at(&format!("{PAGE}#details"), text, language)
+}
+
+fn candidates_at(url: &str, text: &str, language: &str) -> Vec<Candidate> {
+    let index = facts::Index::new(&[facts::Source { text, ..Default::default() }]);
     let excerpts = index.passages().iter().map(|one| Excerpt {
         title: "Reed Boats",
-        url: &url,
+        url,
         stored: TODAY,
         heading: one.heading(),
         text: one.text(),
@@ -95,6 +99,13 @@ fn a_passage_that_needs_its_page_its_past_or_another_speaker_is_no_post() {
     ] {
         assert_eq!(candidates(text, "en"), [], "{text}");
     }
+}
+
+#[test]
+fn a_pasted_text_needs_no_marked_headings() {
+    let text = "Winter storage\nYour boat rests on padded racks in a dry barn.\nAn ash paddle costs £60.\nAsk Ines.";
+    let titles = candidates_at("", text, "en").into_iter().map(|one| one.topic.source.title);
+    assert_eq!(Vec::from_iter(titles), ["Winter storage", "An ash paddle costs £60."]);
 }
 
 #[test]
