@@ -6,6 +6,7 @@ use domain::document::plan_memory::Lesson;
 use domain::document::planned_draft::{Topic, TopicKind};
 use jiff::civil::{Date, DateTime, Time};
 
+use super::prose::is_subject;
 use super::shape::Shape;
 use super::{Keywords, keywords, shared};
 
@@ -152,6 +153,7 @@ fn open(candidates: Vec<Candidate>, lessons: &[Lesson], language: &str) -> Vec<O
         Open { score: score + candidate.quality, candidate, words, shape }
     });
     let mut open: Vec<Open> = scored.collect();
+    open.retain(|one| !one.is_prompt() || is_subject(&one.candidate.topic.source.title));
     let mut counts = BTreeMap::<String, usize>::new();
     for word in open.iter().flat_map(|one| &one.words.all) {
         *counts.entry(word.clone()).or_default() += 1;

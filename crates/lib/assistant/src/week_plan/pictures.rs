@@ -45,7 +45,8 @@ struct Known {
     below: Keywords,
     /// The page that shows it, if it is from the website.
     page: Option<String>,
-    shows_a_person: bool,
+    /// It shows neither a named person nor a mere backdrop.
+    is_general: bool,
 }
 
 /// The photos that are still free, the preferred one first.
@@ -64,7 +65,8 @@ impl Photos {
             below: keywords(photo.context.split_once(['\n', '|']).map_or("", |(_, below)| below), language),
             context: Phrases::of(&photo.context),
             page: None,
-            shows_a_person: names_a_person(photo.description.lines().next().unwrap_or_default(), language),
+            is_general: !names_a_person(photo.description.lines().next().unwrap_or_default(), language)
+                && !Phrases::of(&photo.description).has_listed("backdrop"),
         };
         Self { photos: photos.iter().map(read).collect(), language: language.to_owned() }
     }
@@ -110,7 +112,7 @@ impl Photos {
     /// A website's photo that belongs to no topic, if this post is about the business and not one person or product.
     pub fn general(&self, topic: &Topic) -> Option<MediaId> {
         let (Source { title, text, .. }, language) = (&topic.source, self.language.as_str());
-        let is_free = |photo: &&Known| photo.page.is_some() && photo.context.is_empty() && !photo.shows_a_person;
+        let is_free = |photo: &&Known| photo.page.is_some() && photo.context.is_empty() && photo.is_general;
         self.photos.iter().find(is_free)?;
         let said = keywords(text, language);
         let is_general = match Shape::of_topic(topic, language)? {
@@ -168,8 +170,9 @@ pub fn card(topic: &Topic, headline: &str, language: &str) -> Slide {
         let is_short =
             kind == Kind::Date || keywords(sentence, language).difference(&keywords(headline, language)).count() <= 1;
         // another cell of its row may say what exactly it is the price of
-        let is_alone =
-            kind == Kind::Date || text.lines().all(|line| line.contains(sentence) || line.ends_with(['.', '!']));
+        let is_size = |line: &str| line.contains(char::is_numeric) || Phrases::of(line).has_listed("tariff");
+        let is_other = |line: &&str| !line.contains(sentence) && !line.ends_with(['.', '!']);
+        let is_alone = kind == Kind::Date || !text.lines().filter(is_other).any(is_size);
         text.get(fact.span.clone()).filter(|value| is_plain && is_short && is_alone && !headline.contains(value))
     };
     let fits = |text: &str, most: usize| text.chars().count() <= most;
@@ -189,6 +192,9 @@ pub fn card(topic: &Topic, headline: &str, language: &str) -> Slide {
         (None, Some(price)) => {
             let text = sentence.filter(|one| !one.contains(price) && fits(one, OFFER_TEXT_MAX));
             slide("offer", &[title, ("price", Some(price)), ("text", text)])
+        }
+        _ if Shape::of_topic(topic, language) == Some(Shape::Hours) && fits(text, SENTENCE_MAX) => {
+            slide("statement", &[title, ("text", Some(text))])
         }
         (None, None) => slide("statement", &[title, ("text", sentence)]),
     }

@@ -122,6 +122,11 @@ pub(super) fn is_title(text: &str) -> bool {
         && (is_question(text) || !Phrases::of(text).has_listed("furniture"))
 }
 
+/// Whether somebody could write a post about it. An audience's topics may have come from a website's headings.
+pub(super) fn is_subject(title: &str) -> bool {
+    !is_generic(title) && !["page", "legal", "reviews"].into_iter().any(|name| Phrases::of(title).opens_with(name, 1))
+}
+
 /// Without the "Q:" or "Answer:" of a list of questions.
 pub(super) fn unlabelled(text: &str) -> &str {
     let is_label = |word: &str| list("label").any(|label| label == word.trim().to_lowercase());

@@ -126,9 +126,11 @@ fn a_week_shares_a_link_sells_three_times_and_ends_with_two_prompts_at_most() {
         let source = Source { title: title.to_owned(), ..Source::default() };
         Candidate::new(Topic { kind: TopicKind::Audience, source, needs_writing: true, ..Topic::default() })
     };
-    let week = week([["Otters", "Herons", "Locks"].map(prompt).into(), candidates(text, "en")].concat());
+    let week =
+        week([["See the gallery", "Otters", "Herons", "Locks"].map(prompt).into(), candidates(text, "en")].concat());
     assert_eq!(week.iter().filter(|one| format_of(one, "en") == Some(Format::Offer)).count(), 3, "{week:?}");
     assert_eq!(Vec::from_iter(week.iter().map(|one| one.needs_writing)), [false, false, false, false, true, true]);
+    assert_eq!(week[4].source.title, "Otters");
 }
 
 #[test]
@@ -138,7 +140,12 @@ fn a_photo_goes_with_its_own_box_and_one_without_a_box_with_a_general_post() {
         description: description.to_owned(),
         context: context.to_owned(),
     };
-    let all = [photo("Ash paddle", "Ash paddle\n£60"), photo("Head guide", "Clara"), photo("", "")];
+    let all = [
+        photo("Ash paddle", "Ash paddle\n£60"),
+        photo("Head guide", "Clara"),
+        photo("\nhills unsplash", ""),
+        photo("", ""),
+    ];
     let mut photos = Photos::new(&all, "en");
     let about = topic("We build wooden canoes by the river, and teach people to paddle them in all weathers.");
     assert_eq!(photos.general(&about), None, "the owner hasn't chosen it for the business");
@@ -148,5 +155,5 @@ fn a_photo_goes_with_its_own_box_and_one_without_a_box_with_a_general_post() {
     assert_eq!(chosen("Ash | carved from one straight plank | £60"), None);
     assert_eq!(chosen("Short ash paddle | £50"), None);
     assert_eq!(chosen("# Head guide\nOur head guide Peter knows every eddy between the two mills."), None);
-    assert_eq!(chosen(&about.source.text), Some(all[2].media));
+    assert_eq!(chosen(&about.source.text), Some(all[3].media));
 }
