@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::LazyLock;
 
-use engine::tools::{SHARED, definition};
+use engine::tools::{SHARED, WeekTool, definition};
 use fakes::pages::{Browser, Page};
 use serde_json::{Value, json};
 use testkit::teams::PASSWORD;
@@ -138,6 +138,10 @@ impl<'a> Sweep<'a> {
                 self.laptop.call(name, body.clone()).map_err(|error| format!("{}: {}", error.code, error.message))
             }
             ("tool", name) => {
+                if let Some(tool) = WeekTool::ALL.iter().find(|tool| tool.definition().name == name) {
+                    let reply = block_on(self.laptop.inside().host().use_week_tool(*tool, body.clone()));
+                    return reply.map(|reply| reply.content).map_err(|error| error.message);
+                }
                 let tool = SHARED.into_iter().find(|tool| definition(*tool).name == name).unwrap();
                 block_on(self.laptop.inside().host().use_tool(tool, body.clone())).map_err(|error| error.message)
             }
@@ -189,6 +193,15 @@ impl<'a> Sweep<'a> {
                         ["tool", "mcp"].map(|at| (format!("{at} {}", tool["name"].as_str().unwrap()), body.clone())),
                     );
                 }
+            }
+        }
+        for tool in WeekTool::ALL.iter().filter(|tool| tool.writes() == writes).map(|tool| tool.definition()) {
+            for mut body in self.examples(&tool.parameters) {
+                // a text without a post would be refused for any persona
+                if let Some(text) = body.get_mut("text") {
+                    *text = json!({ "plan": SEARCHED, "posts": [{ "format": "tip", "text": SEARCHED }] });
+                }
+                requests.push((format!("tool {}", tool.name), body));
             }
         }
         requests

@@ -4,7 +4,7 @@ use contract::ApiError;
 use contract::ask::Tool;
 use engine::Host;
 use engine::ports::Place;
-use engine::tools::{INSTRUCTIONS, SHARED, definition, writes};
+use engine::tools::{INSTRUCTIONS, SHARED, WeekReply, WeekTool, definition, writes};
 use rmcp::model::{
     CallToolRequestParams, CallToolResponse, CallToolResult, ContentBlock, Implementation, ListToolsResult,
     PaginatedRequestParams, ServerCapabilities, ServerConfig, ToolAnnotations,
@@ -49,7 +49,7 @@ impl ServerHandler for Server {
     fn get_info(&self) -> ServerConfig {
         ServerConfig::new(ServerCapabilities::builder().enable_tools().build())
             .with_server_info(Implementation::new("sendoff", env!("CARGO_PKG_VERSION")))
-            .with_instructions(INSTRUCTIONS)
+            .with_instructions(format!("{INSTRUCTIONS} {}", WeekTool::INSTRUCTIONS))
     }
 
     async fn list_tools(
@@ -57,7 +57,8 @@ impl ServerHandler for Server {
         _: Option<PaginatedRequestParams>,
         _: RequestContext<RoleServer>,
     ) -> Result<ListToolsResult, ErrorData> {
-        Ok(ListToolsResult::with_all_items(SHARED.into_iter().map(listing).collect()))
+        let week = WeekTool::ALL.iter().copied().map(week_listing);
+        Ok(ListToolsResult::with_all_items(SHARED.into_iter().map(listing).chain(week).collect()))
     }
 
     async fn call_tool(
@@ -65,10 +66,13 @@ impl ServerHandler for Server {
         request: CallToolRequestParams,
         _: RequestContext<RoleServer>,
     ) -> Result<CallToolResponse, ErrorData> {
+        let arguments = Value::Object(request.arguments.unwrap_or_default());
+        if let Some(tool) = WeekTool::ALL.iter().find(|tool| tool.definition().name == request.name) {
+            return Ok(call_week(&self.host, *tool, arguments).await.unwrap_or_else(failure).into());
+        }
         let tool = SHARED.into_iter().find(|tool| definition(*tool).name == request.name);
         let tool = tool.ok_or_else(|| ErrorData::invalid_params("Sendoff has no tool of this name.", None))?;
-        let arguments = Value::Object(request.arguments.unwrap_or_default());
-        Ok(result(call(&self.host, tool, arguments).await).into())
+        Ok(call(&self.host, tool, arguments).await.unwrap_or_else(failure).into())
     }
 }
 
@@ -85,18 +89,34 @@ fn listing(tool: Tool) -> rmcp::model::Tool {
     rmcp::model::Tool::new(definition.name, definition.description, schema).with_annotations(hints)
 }
 
-async fn call(host: &Host, tool: Tool, arguments: Value) -> Result<Value, ApiError> {
-    let mut reply = host.use_tool(tool, arguments).await?;
-    if let Some(fields) = reply.as_object_mut().filter(|_| writes(tool)) {
+fn week_listing(tool: WeekTool) -> rmcp::model::Tool {
+    let definition = tool.definition();
+    let schema = definition.parameters.as_object().cloned().unwrap_or_default();
+    // an import replaces the planned drafts that nobody has kept or edited
+    let hints = ToolAnnotations::new().read_only(!tool.writes()).destructive(tool.writes()).open_world(false);
+    rmcp::model::Tool::new(definition.name, definition.description, schema).with_annotations(hints)
+}
+
+async fn call(host: &Host, tool: Tool, arguments: Value) -> Result<CallToolResult, ApiError> {
+    structured(host, host.use_tool(tool, arguments).await?, writes(tool)).await
+}
+
+async fn call_week(host: &Host, tool: WeekTool, arguments: Value) -> Result<CallToolResult, ApiError> {
+    let WeekReply { content, jpeg, .. } = host.use_week_tool(tool, arguments).await?;
+    let Value::String(text) = content else { return structured(host, content, tool.writes()).await };
+    let picture = jpeg.map(|jpeg| ContentBlock::image(jpeg, "image/jpeg"));
+    Ok(CallToolResult::success(std::iter::once(ContentBlock::text(text)).chain(picture).collect()))
+}
+
+/// Syncs first if the tool wrote something.
+async fn structured(host: &Host, mut reply: Value, has_written: bool) -> Result<CallToolResult, ApiError> {
+    if let Some(fields) = reply.as_object_mut().filter(|_| has_written) {
         fields.insert("warning".to_owned(), publish::sync(host).await?.into());
     }
-    Ok(reply)
+    Ok(CallToolResult::structured(reply))
 }
 
 /// A failure is a result too, so that the model can read it and try again.
-fn result(reply: Result<Value, ApiError>) -> CallToolResult {
-    match reply {
-        Ok(reply) => CallToolResult::structured(reply),
-        Err(error) => CallToolResult::error(vec![ContentBlock::text(error.message)]),
-    }
+fn failure(error: ApiError) -> CallToolResult {
+    CallToolResult::error(vec![ContentBlock::text(error.message)])
 }

@@ -2,6 +2,7 @@
 
 pub(crate) mod card;
 mod reading;
+mod week;
 
 use std::collections::BTreeSet;
 
@@ -20,6 +21,8 @@ use engine_core::dispatch::Call;
 use engine_core::host::Host;
 use futures::future::BoxFuture;
 use serde_json::{Value, json};
+
+pub use self::week::{WeekReply, WeekTool, use_week_tool};
 
 pub fn definition(tool: Tool) -> ToolDefinition {
     let (name, description) = agent_tools::texts(tool);
