@@ -77,7 +77,7 @@ pub(super) async fn logo(call: &Call, reader: &Reader<'_>, candidates: Vec<Url>)
     None
 }
 
-/// Of two copies of a photo, it keeps the first one's texts and the larger one's file.
+/// Of two copies of a photo, it keeps the texts of the first that has alt text, and the larger one's file.
 /// The first photo that `robots.txt` keeps out is added to `skipped`, and so is the first that its server refuses.
 pub(super) async fn photos(
     call: &Call,
@@ -102,10 +102,14 @@ pub(super) async fn photos(
             }
             let Some(seen) = seen.ok().flatten().filter(|seen| seen.picture.is_photo()) else { continue };
             match photos.iter_mut().find(|(_, known)| known.picture.is_same(&seen.picture)) {
-                Some((photo, known)) if known.picture.pixels() < seen.picture.pixels() => {
-                    (photo.url, *known) = (image.url.to_string(), seen);
+                Some((photo, known)) => {
+                    if photo.alt.is_empty() && !image.alt.is_empty() {
+                        *photo = ProposedPhoto { url: photo.url.clone(), ..proposed(image) };
+                    }
+                    if known.picture.pixels() < seen.picture.pixels() {
+                        (photo.url, *known) = (image.url.to_string(), seen);
+                    }
                 }
-                Some(_) => {}
                 None if logo.is_some_and(|logo| logo.is_same(&seen.picture)) => {}
                 None => photos.push((proposed(image), seen)),
             }
