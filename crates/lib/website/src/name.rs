@@ -105,10 +105,15 @@ fn is_name(text: &str) -> bool {
 
 /// Without a greeting before it and a legal form after it.
 fn bare(text: &str) -> &str {
+    const QUOTES: [char; 6] = ['"', '“', '”', '„', '«', '»'];
     let after =
         |greeting: &&str| text.split_at_checked(greeting.len()).filter(|(start, _)| start.to_lowercase() == *greeting);
     let text = GREETINGS.iter().find_map(after).map_or(text, |(_, rest)| rest);
-    let text = text.trim_matches(|c: char| !c.is_alphanumeric() && !"()'’&+#".contains(c));
+    let inner = text.trim_matches(|c: char| !c.is_alphanumeric());
+    // a quotation mark stays if its partner is inside the name
+    let is_paired = inner.matches(QUOTES).count() % 2 == 1;
+    let is_kept = |c: char| c.is_alphanumeric() || "()'’&+#".contains(c) || (is_paired && QUOTES.contains(&c));
+    let text = text.trim_matches(|c: char| !is_kept(c));
     let form =
         text.rsplit_once(' ').filter(|(_, last)| words::has(&words::spaced(&last.replace('.', "")), LEGAL_FORMS));
     form.map_or(text, |(name, _)| name.trim_end_matches(','))

@@ -132,6 +132,7 @@ fn the_name_is_the_part_of_the_title_that_is_no_slogan() {
     assert_eq!(name(&["Fresh flour daily - Stone Wheel", "Prices - Stone Wheel"]), "Stone Wheel");
     assert_eq!(name(&["Fresh flour daily – MILL"]), "MILL");
     assert_eq!(name(&["Welcome to Stone Wheel"]), "Stone Wheel");
+    assert_eq!(name(&["“Stone” Wheel"]), "“Stone” Wheel");
     assert_eq!(name(&["Home"]), "mill.example");
     for clue in [
         "<header><a href=/><img src=a.png alt='Stone Wheel logo'></a></header>",
