@@ -25,6 +25,19 @@ impl Endpoint {
         tokio::time::timeout(TOTAL_TIMEOUT, self.any_context(model)).await.ok()?
     }
 
+    /// Has Ollama load a model that it isn't running, so that it can tell its context. Returns whether it did.
+    #[boxed::boxed]
+    pub async fn load(&self, model: &str, timeout: Duration) -> bool {
+        let running = self.root_reply(Request::get(self.at_root("api/ps"))).await;
+        if running.is_none_or(|running| running.get("models").is_none() || loaded(&running, model).is_some()) {
+            return false;
+        }
+        // a request without a prompt only loads the model
+        let request = Request::post(self.at_root("api/generate")).json(&json!({ "model": model }));
+        let request = if self.is_loopback() { self.signed(request) } else { request };
+        self.egress.send(request.timeout(timeout).fresh_connection()).await.is_ok_and(|response| response.is_success())
+    }
+
     async fn any_context(&self, model: &str) -> Option<u32> {
         let listed = self.json_reply(self.signed_for_listing(Request::get(self.at("models")))).await?;
         let entry = |id: &str| items(&listed, "data").find(|entry| text(entry, "id") == Some(id));
@@ -81,9 +94,7 @@ impl Endpoint {
         if is_relayed || name.ends_with("-cloud") || name.ends_with(":cloud") {
             return None;
         }
-        let names = [format!("{name}:latest"), name];
-        let is_it = |entry: &&Value| text(entry, "name").is_some_and(|name| names.contains(&name.to_lowercase()));
-        let loaded = items(&running, "models").find(is_it).and_then(|entry| tokens(entry, "/context_length"));
+        let loaded = loaded(&running, model).and_then(|entry| tokens(entry, "/context_length"));
         // the model's own setting comes first, because Ollama reloads a model that another program loaded with another context
         let context = text(&shown, "parameters").and_then(num_ctx).or(loaded).unwrap_or(OLLAMA_DEFAULT);
         let trained = shown.get("model_info").and_then(|info| {
@@ -102,6 +113,12 @@ impl Endpoint {
         let response = self.egress.send(request.timeout(REQUEST_TIMEOUT).fresh_connection()).await.ok()?;
         if response.is_success() { response.json().ok() } else { None }
     }
+}
+
+/// The model's entry among those that Ollama is running.
+fn loaded<'a>(running: &'a Value, model: &str) -> Option<&'a Value> {
+    let names = [format!("{model}:latest").to_lowercase(), model.to_lowercase()];
+    items(running, "models").find(|entry| text(entry, "name").is_some_and(|name| names.contains(&name.to_lowercase())))
 }
 
 /// Reads Ollama's parameters, which have a name and a value on each line. It writes a large number as `1.048576e+06`.

@@ -143,7 +143,11 @@ fn exchange(request: &Request, mut stream: TcpStream, state: &Mutex<State>) -> O
         "/api/tags" => listing(
             json!({ "models": [{ "name": "relayed", "remote_host": "https://cloud.example" }, { "name": "tiny" }] }),
         ),
-        "/api/ps" => listing(json!({ "models": [] })),
+        "/api/ps" => listing(json!({ "models": [{ "name": "tiny" }] })),
+        "/api/show" if String::from_utf8_lossy(&request.body).contains("relayed") => {
+            listing(json!({ "remote_host": "https://cloud.example" }))
+        }
+        "/api/generate" => listing(json!({ "done": true })),
         "/api/show" => {
             let context = state.lock().unwrap().context;
             listing(json!({ "parameters": context.map(|tokens| format!("num_ctx {tokens}")) }))

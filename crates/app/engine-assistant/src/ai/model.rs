@@ -29,7 +29,7 @@ pub(super) struct Model {
     pub local: bool,
     /// Empty except in Ask.
     pub tools: Vec<ToolDefinition>,
-    timeout: Duration,
+    pub timeout: Duration,
     monthly_tokens: u64,
     /// 0 until an answer has needed it.
     room_to_think: AtomicU32,

@@ -85,6 +85,16 @@ async fn ollama_gives_the_models_setting_or_what_is_loaded_or_its_default_and_ne
 }
 
 #[tokio::test]
+async fn only_a_model_that_ollama_is_not_running_is_loaded() {
+    for (mut replies, expected) in [(ollama("", None), true), (ollama("", Some(8_192)), false), (json!({}), false)] {
+        replies.as_object_mut().unwrap().insert("/api/generate".to_owned(), json!({ "done": true }));
+        let (endpoint, requests) = serve(replies).await;
+        assert_eq!(endpoint.load("ada/Tiny", REQUEST_TIMEOUT).await, expected);
+        assert_eq!(requests.lock().unwrap().iter().any(|(path, _)| path == "/api/generate"), expected);
+    }
+}
+
+#[tokio::test]
 async fn ollamas_cloud_is_a_hosted_provider() {
     let mut replies = ollama("", None);
     assert_eq!(context(&replies, "big:120b-cloud").await, None);

@@ -83,6 +83,7 @@ impl<'a> Names<'a> {
                     _ if self.is_quoted(word) => false,
                     Name { is_person: true, .. } => true,
                     _ if is_usual => false,
+                    _ if is_sites && word.len() > 3 && !word.contains(char::is_lowercase) => true,
                     _ if self.language != Some("en") => {
                         (name.is_likely || is_inside) && (is_sites || !self.is_known(word))
                     }

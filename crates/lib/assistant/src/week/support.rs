@@ -15,6 +15,8 @@ const REACH: usize = 6;
 const MATCHES_MAX: usize = 200;
 /// Bytes on either side of a quotation that count as its line.
 const LINE_REACH: usize = 600;
+/// Bytes of a line beside its quotation, up to which it is one statement.
+const SHORT_LINE: usize = 120;
 
 /// Lowercase words and numbers with their places. Scripts without spaces have one for each character.
 pub(super) fn tokens(text: &str) -> impl Iterator<Item = (Range<usize>, String)> {
@@ -95,6 +97,20 @@ impl Page {
         self.text.get(start.len()..self.text.len() - end.len()).unwrap_or_default()
     }
 
+    /// Of the quotation's `lines`, all if they are short, and otherwise the sentences that it touches.
+    fn sentences(&self, lines: Range<usize>, quotation: &Range<usize>) -> (usize, usize) {
+        const ENDS: [&str; 4] = [". ", "! ", "? ", "。"];
+        let start = self.text.ceil_char_boundary(lines.start.max(quotation.start.saturating_sub(LINE_REACH)));
+        let end = self.text.floor_char_boundary(lines.end.min(quotation.end + LINE_REACH));
+        if lines.len() <= quotation.len() + SHORT_LINE {
+            return (start, end);
+        }
+        let (before, after) = (self.text.get(start..quotation.start), self.text.get(quotation.end..end));
+        let opening = ENDS.iter().filter_map(|mark| Some(before?.rfind(mark)? + mark.len())).max();
+        let closing = ENDS.iter().filter_map(|mark| after?.find(mark)).min();
+        (start + opening.unwrap_or(0), closing.map_or(end, |length| quotation.end + length))
+    }
+
     /// The lines around these, from their heading to the next one.
     fn section(&self, lines: &Range<usize>) -> impl Iterator<Item = usize> {
         let starts = |number: &usize| self.line(*number).starts_with('#') || self.line(*number) == "---";
@@ -114,7 +130,7 @@ pub(super) struct Evidence {
     pub quotations: Vec<String>,
     /// Quotations that no source has.
     pub unknown: Vec<String>,
-    /// The quotations' whole lines, and the headings above them.
+    /// The quotations' whole sentences or rows, and the headings above them.
     pub near: String,
     /// Their sections and their sources' titles.
     pub around: String,
@@ -216,9 +232,7 @@ impl Index {
             }
             let lines = page.line_of(range.start)..page.line_of(range.end) + 1;
             let bound = |number: usize| page.lines.get(number).cloned().unwrap_or(range.clone());
-            let start =
-                page.text.ceil_char_boundary(bound(lines.start).start.max(range.start.saturating_sub(LINE_REACH)));
-            let end = page.text.floor_char_boundary(bound(lines.end - 1).end.min(range.end + LINE_REACH));
+            let (start, end) = page.sentences(bound(lines.start).start..bound(lines.end - 1).end, range);
             let heading =
                 page.section(&lines).next().map(|first| page.line(first)).filter(|line| line.starts_with('#'));
             for text in heading.into_iter().chain(page.text.get(start..end)) {

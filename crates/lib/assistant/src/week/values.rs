@@ -11,6 +11,10 @@ use super::support::{Evidence, Index, spaced, tokens};
 const WEEKEND: u8 = 0b110_0000;
 /// A writer may count its own points, as in "three tips".
 const COUNT_MAX: f64 = 10.0;
+/// Bytes between a weekday and its date.
+const NEAR: usize = 6;
+/// In Chinese, Japanese and Korean, these make a number a date, a time or a price.
+const CJK_UNITS: [char; 12] = ['年', '月', '日', '時', '点', '円', '元', '년', '월', '일', '시', '원'];
 
 pub(super) struct Values<'a> {
     index: &'a Index,
@@ -70,7 +74,13 @@ impl<'a> Values<'a> {
             })
         };
         let is_wrong = |fact: &&Fact| !self.is_supported(text, fact) || self.rows.is_misplaced(text, fact, &stated);
-        stated.iter().filter(is_wrong).filter_map(problem).collect()
+        // a Japanese weekday is one character before this one
+        let days = text
+            .match_indices('曜')
+            .filter_map(|(at, mark)| text.get(text.floor_char_boundary(at.checked_sub(1)?)..at + mark.len()));
+        let days =
+            days.filter(|day| !self.evidence.near.contains(day)).map(|day| Problem::Invented { text: day.to_owned() });
+        stated.iter().filter(is_wrong).filter_map(problem).chain(days).collect()
     }
 
     fn is_supported(&self, text: &str, fact: &Fact) -> bool {
@@ -81,7 +91,10 @@ impl<'a> Values<'a> {
         match *value {
             Value::Weekdays(days) => {
                 let quoted = weekdays(&self.near) | event.map_or(0, bit);
-                let others = if has_rival { 0 } else { weekdays(&self.around) | bit(day) | WEEKEND };
+                let rest = text.get(fact.span.end..text.floor_char_boundary(fact.span.end + 40)).unwrap_or_default();
+                let is_date = |next: &Fact| next.span.start <= NEAR && next.value.kind() == Kind::Date;
+                let has_date = event.is_some() && meaning::values(rest, self.language).first().is_some_and(is_date);
+                let others = if has_rival || has_date { 0 } else { weekdays(&self.around) | bit(day) | WEEKEND };
                 // the word lists lack most languages' abbreviations, such as "Lun–Sáb"
                 let is_short = |word: &str| {
                     tokens(&self.evidence.near).any(|(_, short)| short.chars().count() == 3 && word.starts_with(&short))
@@ -107,7 +120,8 @@ impl<'a> Values<'a> {
                 ];
                 let is_year = |known: &Fact| known.value.amount().is_some_and(|year| (1800.0..2200.0).contains(&year));
                 let is_now = number == f64::from(day.year()) && !self.near.iter().any(is_year);
-                let is_count = number <= COUNT_MAX && !self.counts_otherwise(text, fact);
+                let is_dated = text.get(fact.span.end..).is_some_and(|rest| rest.starts_with(CJK_UNITS));
+                let is_count = number <= COUNT_MAX && !is_dated && !self.counts_otherwise(text, fact);
                 is_now
                     || is_count
                     || (!has_rival && has(&self.around))

@@ -108,6 +108,36 @@ fn a_wrong_value_name_link_or_promise_is_found() {
 }
 
 #[test]
+fn a_value_from_the_next_row_or_the_next_sentence_is_found() {
+    let mut week = week();
+    let story = format!(
+        "We opened in 2011. {}We moved in 2019.",
+        "We have baked every single loaf by hand ever since. ".repeat(4)
+    );
+    let hours = "# Hours\nFriday | 10am – 3pm\nSaturday | 9am – 4pm\nSunday | 10am – 2pm\nThursday | Closed";
+    week.sources.extend([
+        source("Story", &story),
+        source("Hours", hours),
+        source("案内", "診療は火曜の9:00からです。"),
+    ]);
+    for (text, support, is_right) in [
+        ("Seeded rye is £5.20, and spelt £4.50.", "Seeded rye | £5.20\nSpelt loaf | £4.50", true),
+        ("Seeded rye is £4.50, and spelt £5.20.", "Seeded rye | £5.20\nSpelt loaf | £4.50", false),
+        ("We're open Friday to Sunday. Saturday: 9am – 4pm.", hours, true),
+        ("On Saturday we open at 10am.", hours, false),
+        ("We're open Thursday to Sunday.", hours, false),
+        ("We opened in 2019.", "We opened in 2011. We have baked", false),
+        ("火曜にお越しください。", "診療は火曜の9:00からです。", true),
+        ("水曜にお越しください。", "診療は火曜の9:00からです。", false),
+        ("1月6日からです。", "診療は火曜の9:00からです。", false),
+    ] {
+        let plan = Plan::read(&json!({ "format": "tip", "text": text, "support": support }).to_string()).unwrap();
+        let problems = Checker::new(&week).check(&plan.posts[0], TODAY, &[]).problems;
+        assert_eq!(problems.is_empty(), is_right, "{text}: {problems:?}");
+    }
+}
+
+#[test]
 fn cards_slides_short_versions_and_photos_are_checked_too() {
     for more in [
         json!({ "card": { "headline": "Seeded rye", "price": "£4.20" } }),

@@ -102,7 +102,10 @@ impl Planner {
         let max_tokens =
             POST_TOKENS.saturating_mul(u32::try_from(places.len() + 1).unwrap_or(u32::MAX)).min(ANSWER_TOKENS_MAX);
         let needed = estimate_tokens(&brief.text) * 5 / 4 + u64::from(max_tokens);
-        let context = model.endpoint.context_tokens(&model.name).await.map(u64::from);
+        let mut context = model.endpoint.context_tokens(&model.name).await.map(u64::from);
+        if context.is_some_and(|context| context < needed) && model.endpoint.load(&model.name, model.timeout).await {
+            context = model.endpoint.context_tokens(&model.name).await.map(u64::from);
+        }
         if week.sources.is_empty() || context.is_some_and(|context| context < needed) {
             return Ok(None);
         }
