@@ -112,3 +112,10 @@ refused =
         [one] Der Text des Modells für { $count } Entwurf hat die Prüfung nicht bestanden. Es bleibt beim Wortlaut der Quelle.
        *[other] Die Texte des Modells für { $count } Entwürfe haben die Prüfung nicht bestanden. Es bleibt beim Wortlaut der Quellen.
     }
+planning = Das Modell plant Ihre Woche. Das kann ein bis zwei Minuten dauern.
+support = In der Quelle steht:
+missed =
+    { $count ->
+        [one] { $networks } hat einen anderen Text. Bearbeiten Sie auch ihn, oder behalten Sie den Entwurf so.
+       *[other] { $networks } haben andere Texte. Bearbeiten Sie auch diese, oder behalten Sie den Entwurf so.
+    }

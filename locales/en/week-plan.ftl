@@ -127,3 +127,11 @@ refused =
         [one] The model’s text for { $count } draft didn’t pass the checks, so it keeps its source’s words.
        *[other] The model’s texts for { $count } drafts didn’t pass the checks, so they keep their sources’ words.
     }
+planning = The model is planning your week. This can take a minute or two.
+support = The source says:
+# $count (Number), $networks (String)
+missed =
+    { $count ->
+        [one] { $networks } has a different text. Edit it too, or keep the draft as it is.
+       *[other] { $networks } have different texts. Edit them too, or keep the draft as it is.
+    }

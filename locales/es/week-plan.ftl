@@ -112,3 +112,10 @@ refused =
         [one] El texto del modelo para { $count } borrador no superó las comprobaciones, así que conserva el de su fuente.
        *[other] Los textos del modelo para { $count } borradores no superaron las comprobaciones, así que conservan los de sus fuentes.
     }
+planning = El modelo está planificando tu semana. Puede tardar uno o dos minutos.
+support = La fuente dice:
+missed =
+    { $count ->
+        [one] { $networks } tiene otro texto. Edítalo también o conserva el borrador tal como está.
+       *[other] { $networks } tienen otros textos. Edítalos también o conserva el borrador tal como está.
+    }

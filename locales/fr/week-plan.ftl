@@ -112,3 +112,10 @@ refused =
         [one] Le texte du modèle pour { $count } brouillon n’a pas passé les contrôles. Il garde les mots de sa source.
        *[other] Les textes du modèle pour { $count } brouillons n’ont pas passé les contrôles. Ils gardent les mots de leurs sources.
     }
+planning = Le modèle planifie votre semaine. Cela peut prendre une minute ou deux.
+support = La source dit :
+missed =
+    { $count ->
+        [one] { $networks } a un texte différent. Modifiez-le aussi, ou gardez le brouillon tel quel.
+       *[other] { $networks } ont des textes différents. Modifiez-les aussi, ou gardez le brouillon tel quel.
+    }

@@ -112,3 +112,10 @@ refused =
         [one] O texto do modelo para { $count } rascunho não passou nas verificações, então fica o da fonte.
        *[other] Os textos do modelo para { $count } rascunhos não passaram nas verificações, então ficam os das fontes.
     }
+planning = O modelo está planejando sua semana. Isso pode levar um ou dois minutos.
+support = A fonte diz:
+missed =
+    { $count ->
+        [one] { $networks } tem outro texto. Edite-o também ou mantenha o rascunho como está.
+       *[other] { $networks } têm outros textos. Edite-os também ou mantenha o rascunho como está.
+    }

@@ -3,6 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 
+use contract::ApiError;
 use contract::changes::{Change, Changes, ListChanges, Undo};
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -12,6 +13,26 @@ use crate::backend::{call, use_query_if};
 use crate::i18n::use_texts;
 use crate::state::keys::Cmd;
 use crate::state::toasts::Action;
+
+thread_local! {
+    static GROUP: RefCell<Vec<u64>> = RefCell::default();
+}
+
+/// These changes were one action, so undoing one undoes all, in this order. Only the latest group is kept.
+pub(super) fn group(changes: &[u64]) {
+    GROUP.set(changes.to_vec());
+}
+
+/// Undoes a change with its group, and returns how many changes that were.
+pub(super) async fn undo(toaster: &Toaster, change: u64) -> Result<usize, ApiError> {
+    let changes = if GROUP.with_borrow(|group| group.contains(&change)) { GROUP.take() } else { vec![change] };
+    for &undo in &changes {
+        let done = call(Undo { undo }).await;
+        toaster.toasts.dispatch(Action::Undone { undo });
+        done?;
+    }
+    Ok(changes.len())
+}
 
 /// What the keys step through.
 #[derive(Default)]
@@ -88,10 +109,9 @@ async fn step(steps: &Steps, toaster: &Toaster, way: Way) {
             Way::Again => t.nothing_to_redo(),
         });
     };
-    let done = call(Undo { undo: change.undo }).await;
-    toaster.toasts.dispatch(Action::Undone { undo: change.undo });
-    match done {
-        Ok(()) => {
+    match undo(toaster, change.undo).await {
+        Ok(2..) => toaster.say(t.undone()),
+        Ok(_) => {
             let what = t.change(change.kind, &change.subject, change.count);
             toaster.say(match way {
                 Way::Back => t.undone_that(&what),

@@ -5,7 +5,6 @@ use std::rc::Rc;
 
 use contract::ApiError;
 use contract::approvals::ChainSaved;
-use contract::changes::Undo;
 use contract::comments::CommentAdded;
 use contract::library::MediaDeleted;
 use contract::posts::Written;
@@ -18,6 +17,7 @@ pub use ui_state::frame::context::Clock;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::changes;
 use crate::backend::call;
 use crate::i18n::{Texts, use_texts};
 use crate::platform;
@@ -112,6 +112,12 @@ impl Toaster {
     /// "Post deleted. Undo"
     pub fn done(&self, text: impl Into<String>, answer: &impl Undoable) {
         self.toasts.dispatch(Action::Say { text: text.into(), undo: answer.undo(), now: platform::now_ms() });
+    }
+
+    /// As [`Toaster::done`], for several changes that are undone together, in this order.
+    pub fn done_in_steps(&self, text: impl Into<String>, undo: &[u64]) {
+        changes::group(undo);
+        self.done(text, &Saved { undo: undo.first().copied() });
     }
 
     /// What went wrong and what to do; stays until it is closed or the screen is left.
@@ -209,6 +215,7 @@ impl Toaster {
 
     /// Takes all messages away.
     pub fn clear(&self) {
+        changes::group(&[]);
         self.toasts.dispatch(Action::Clear);
     }
 
@@ -216,10 +223,8 @@ impl Toaster {
     pub fn undo(&self, undo: u64) {
         let toaster = self.clone();
         spawn_local(async move {
-            let result = call(Undo { undo }).await;
-            toaster.toasts.dispatch(Action::Undone { undo });
-            match result {
-                Ok(()) => toaster.say(toaster.texts.frame.undone()),
+            match changes::undo(&toaster, undo).await {
+                Ok(_) => toaster.say(toaster.texts.frame.undone()),
                 Err(error) => toaster.fail(&error),
             }
         });

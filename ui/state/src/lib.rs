@@ -13,6 +13,7 @@ pub mod board;
 pub mod browser;
 pub mod calendar;
 pub mod chains;
+pub mod clipboard;
 pub mod comments;
 pub mod components;
 pub mod crop;

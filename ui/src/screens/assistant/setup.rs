@@ -23,12 +23,16 @@ pub struct Props {
     /// Emitted as soon as there is a model, and at once if there already is one.
     #[prop_or_default]
     pub onready: Callback<()>,
-    /// Offers to continue without a model.
-    #[prop_or_default]
-    pub onskip: Option<Callback<()>>,
     /// The request is about an image.
     #[prop_or_default]
     pub vision: bool,
+    /// It is for planning a week, which takes a large model. So it has no heading, the key comes first, and the small
+    /// download is offered only if nothing else is allowed.
+    #[prop_or_default]
+    pub for_week: bool,
+    /// Only local models are allowed, whichever persona is chosen.
+    #[prop_or_default]
+    pub local_only: bool,
     /// This model can't do what was asked, so it doesn't count.
     #[prop_or_default]
     pub unfit: Option<ModelView>,
@@ -49,9 +53,6 @@ pub fn ModelSetup(props: &Props) -> Html {
             onready.emit(());
         }
     });
-    let skip = props.onskip.as_ref().map(|onskip| {
-        html! { <Button id="skip-model" look={Look::Quiet} onclick={onskip.reform(|_: MouseEvent| ())}>{ texts.model_setup.skip() }</Button> }
-    });
     match query.data {
         None => query.error.map(|error| failure(&error, texts)).unwrap_or_default(),
         Some(_) if is_ready => props.children.clone(),
@@ -60,17 +61,15 @@ pub fn ModelSetup(props: &Props) -> Html {
             let onclick = move |_: MouseEvent| {
                 toaster.run(ChangeAssistant { in_sample: Some(true), ..ChangeAssistant::default() }, t.on_in_sample());
             };
-            let actions =
-                html! { <><Button id="try-assistant" {onclick}>{ t.try_in_sample() }</Button>{ for skip }</> };
+            let actions = html! { <Button id="try-assistant" {onclick}>{ t.try_in_sample() }</Button> };
             html! { <Notice {actions}>{ t.sample() }</Notice> }
         }
         Some(assistant) => html! {
             <div id="model-setup" class="model-setup" role="group" aria-label={texts.model_setup.title()}>
-                <div class="row wrap">
-                    <div class="grow"><p class="label">{ texts.model_setup.title() }</p>if props.unfit.is_none() { <p class="hint">{ texts.model_setup.lead() }</p> }</div>
-                    { for skip }
-                </div>
-                <ModelChoices {assistant} vision={props.vision} />
+                if !props.for_week {
+                    <div><p class="label">{ texts.model_setup.title() }</p>if props.unfit.is_none() { <p class="hint">{ texts.model_setup.lead() }</p> }</div>
+                }
+                <ModelChoices {assistant} vision={props.vision} for_week={props.for_week} local_only={props.local_only} />
             </div>
         },
     }
@@ -81,6 +80,11 @@ pub struct ChoicesProps {
     pub assistant: Rc<Assistant>,
     #[prop_or_default]
     pub vision: bool,
+    /// As in [`Props`], like `local_only`.
+    #[prop_or_default]
+    pub for_week: bool,
+    #[prop_or_default]
+    pub local_only: bool,
 }
 
 /// The three ways to a model.
@@ -105,7 +109,9 @@ pub fn ModelChoices(props: &ChoicesProps) -> Html {
         }
     });
     let persona = use_persona();
-    let is_local_only = assistant.local_only || persona.is_some_and(|id| assistant.local_only_personas.contains(&id));
+    let is_local_only = props.local_only
+        || assistant.local_only
+        || persona.is_some_and(|id| assistant.local_only_personas.contains(&id));
     if options.data.is_none() && options.error.is_none() {
         return html! { <Skeleton rows=2 /> };
     }
@@ -114,12 +120,15 @@ pub fn ModelChoices(props: &ChoicesProps) -> Html {
     let running = running.filter(|running| !is_chosen(&running.url, &running.model));
     let download = download.filter(|download| !is_chosen("", &download.model.name));
     let is_first = running.is_none();
-    let download = download.filter(|download| download.can_run || is_first);
+    let download = download.filter(|download| (download.can_run || is_first) && (is_local_only || !props.for_week));
+    let key = html! { if !is_local_only { <Key assistant={assistant.clone()} /> } };
+    let (first, last) = if props.for_week { (key, Html::default()) } else { (Html::default(), key) };
     html! {
         <div class="model-ways" ref={node}>
+            { first }
             if let Some(running) = running { <Running {running} /> }
             if let Some(download) = download { <Download {download} {is_first} installing={assistant.installing} /> }
-            if !is_local_only { <Key assistant={assistant.clone()} /> }
+            { last }
         </div>
     }
 }

@@ -7,6 +7,7 @@ use ui_state::screens::week_plan::calendar::title;
 use ui_state::screens::week_plan::{ANOTHER, DISCARD, EDIT, KEEP, REWRITE};
 use yew::prelude::*;
 
+use super::notices::missed;
 use crate::components::facts::contradictions;
 use crate::components::{Glyph, Icon, IconButton, NetworkIcon, Picture, network_icons, networks};
 use crate::frame::context::use_frame;
@@ -68,6 +69,8 @@ pub fn Card(props: &Props) -> Html {
     if props.stage == Stage::Ready && draft.needs_review() {
         doubts.push(if draft.problems.is_empty() { t.needs_writing() } else { t.needs_review() }.to_owned());
     }
+    let missed = missed(draft, texts);
+    doubts.extend(missed.clone());
     if draft.at <= clock.now {
         doubts.push(t.passed().to_owned());
     }
@@ -76,7 +79,7 @@ pub fn Card(props: &Props) -> Html {
         Stage::Queued => Some(t.queued()),
         Stage::Ready => draft.edited.then(|| t.edited()),
     };
-    // an edit of the base text doesn't reach them, so they are then shown unfolded
+    let support: Vec<&str> = topic.source.text.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
     let own: Vec<_> = draft.versions.iter().map(|version| version.network).collect();
     let versions = draft.versions.iter().map(|version| {
         html! {
@@ -136,10 +139,16 @@ pub fn Card(props: &Props) -> Html {
                         if let Some(state) = state { <span class="tag">{ state }</span> }
                         if !draft.networks.is_empty() { { network_icons(&draft.networks) } }
                     </p>
-                    <p dir="auto">{ &topic.reason }</p>
+                    <p dir="auto">{ &topic.reason }if let Some(model) = &draft.model { { " · " }<bdi>{ model }</bdi> }</p>
                 </div>
+                if let Some(first) = support.first() {
+                    <details class="sm planned-support">
+                        <summary>{ t.support() }{ " " }<bdi class="planned-first">{ *first }</bdi></summary>
+                        <blockquote>{ for support.iter().map(|line| html! { <p dir="auto">{ *line }</p> }) }</blockquote>
+                    </details>
+                }
                 if !draft.versions.is_empty() {
-                    <details class="sm planned-versions" open={draft.edited && !draft.kept}><summary>{ t.versions(own.len(), &networks(&own)) }</summary><dl>{ for versions }</dl></details>
+                    <details class="sm planned-versions" open={missed.is_some()}><summary>{ t.versions(own.len(), &networks(&own)) }</summary><dl>{ for versions }</dl></details>
                 }
             </div>
         </article>

@@ -15,6 +15,8 @@ pub struct Props {
     /// The drafts that were just scheduled.
     pub scheduled: Vec<PlannedDraftView>,
     pub may_edit: bool,
+    /// The chat is offered above, and is the better way.
+    pub has_chat: bool,
     /// Plans this week (0) or the one after it (1).
     pub onplan: Callback<i32>,
 }
@@ -52,6 +54,11 @@ pub fn NoDrafts(props: &Props) -> Html {
                 </>
             },
         ),
+        _ if props.has_chat => {
+            let without =
+                html! { <Button id="plan-start" look={Look::Quiet} onclick={plan(0)}>{ t.fill_slots() }</Button> };
+            return html! { if props.shortfall.is_none() { <div class="row plan-without">{ without }</div> } };
+        }
         Some(Shortfall::NoTopics) => (
             Icon::Idea,
             t.no_topics(),

@@ -1,7 +1,9 @@
 //! "Plan my week": the page behind the calendar on which planned drafts are reviewed, and the ways to it (ADR 188).
 
+mod answer;
 mod calendar;
 mod card;
+mod chat;
 mod empty;
 mod entry;
 mod lessons;

@@ -1,27 +1,35 @@
 //! What stands above the drafts: progress, a missing account, and the result of "Schedule all".
 
+use contract::ApiError;
 use contract::accounts::ListAccounts;
-use contract::week_plan::{PlanRun, PlannedDraftsScheduled};
+use contract::week_plan::{PlanProblem, PlanRun, PlannedDraftView, PlannedDraftsScheduled};
 use domain::id::{PersonaId, PostId};
 use ui_state::screens::week_plan::STOP;
 use yew::prelude::*;
 
 use crate::backend::use_query_for;
-use crate::components::{Button, Empty, Icon, Look, Notice, NoticeTone, To};
+use crate::components::{Button, Empty, Icon, Look, Notice, NoticeTone, To, networks};
 use crate::i18n::{Texts, use_texts};
 use crate::route::Route;
 use crate::screens::accounts::{Connect, ConnectDialog};
 use crate::state::keys::Cmd;
 
-pub fn progress(run: Option<&PlanRun>, onstop: &Callback<()>, texts: &'static Texts) -> Html {
+/// `waiting` is said while there is nothing to count.
+pub fn progress(run: Option<&PlanRun>, waiting: &str, onstop: Option<&Callback<()>>, texts: &'static Texts) -> Html {
     let t = texts.week_plan;
     let counts = run.filter(|run| run.running && run.total > 0).map(|run| (run.done, run.total));
-    let label = counts.map_or_else(|| t.choosing().to_owned(), |(done, total)| t.progress(total.min(done + 1), total));
+    let label = counts.map_or_else(|| waiting.to_owned(), |(done, total)| t.progress(total.min(done + 1), total));
     html! {
         <div class="row plan-progress">
             <p class="sm" role="status">{ &label }</p>
-            <progress class="grow" max={counts.map_or(1, |(_, total)| total).to_string()} value={counts.map_or(0, |(done, _)| done).to_string()} aria-label={label.clone()} />
-            <Button id="plan-stop" keys={Cmd::Own(&STOP)} onclick={onstop.reform(|_: MouseEvent| ())}>{ t.stop() }</Button>
+            if let Some((done, total)) = counts {
+                <progress class="grow" max={total.to_string()} value={done.to_string()} aria-label={label.clone()} />
+            } else {
+                <progress class="grow" aria-label={label.clone()} />
+            }
+            if let Some(onstop) = onstop {
+                <Button id="plan-stop" keys={Cmd::Own(&STOP)} onclick={onstop.reform(|_: MouseEvent| ())}>{ t.stop() }</Button>
+            }
         </div>
     }
 }
@@ -38,11 +46,26 @@ pub fn summary(done: &PlannedDraftsScheduled, texts: &'static Texts) -> String {
     sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
 
-pub fn outcome(done: &PlannedDraftsScheduled, onopen: &Callback<PostId>, texts: &'static Texts) -> Html {
+/// Names the networks that an edit didn't reach, if there are any.
+pub fn missed(draft: &PlannedDraftView, texts: &'static Texts) -> Option<String> {
+    let missed = draft.missed_by_edit();
+    (!missed.is_empty()).then(|| texts.week_plan.missed(missed.len(), &networks(&missed)))
+}
+
+/// `week` has the drafts as they were sent.
+pub fn outcome(
+    done: &PlannedDraftsScheduled,
+    week: &[PlannedDraftView],
+    onopen: &Callback<PostId>,
+    texts: &'static Texts,
+) -> Html {
     let left = done.left.iter().map(|left| {
         let post = left.post;
+        let needs_review = left.why.input == ApiError::from(PlanProblem::NeedsReview).input;
+        let draft = week.iter().find(|draft| draft.post == post && needs_review);
+        let why = draft.and_then(|draft| missed(draft, texts)).unwrap_or_else(|| texts.error(&left.why));
         html! {
-            <li><button type="button" class="text-link" onclick={onopen.reform(move |_: MouseEvent| post)}><bdi>{ &left.title }</bdi></button>{ ": " }{ texts.error(&left.why) }</li>
+            <li><button type="button" class="text-link" onclick={onopen.reform(move |_: MouseEvent| post)}><bdi>{ &left.title }</bdi></button>{ ": " }{ why }</li>
         }
     });
     let tone = if done.left.is_empty() { NoticeTone::Info } else { NoticeTone::Warn };

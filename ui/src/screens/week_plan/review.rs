@@ -12,24 +12,26 @@ use contract::week_plan::{
 use domain::id::{PersonaId, PostId};
 use ui_state::screens::week_plan::calendar::title;
 use ui_state::screens::week_plan::{
-    ANOTHER, DISCARD, DOWN, EDIT, KEEP, LEFT, NEXT, OPEN, PREVIOUS, REWRITE, RIGHT, SCHEDULE_ALL, STOP, UP,
+    ANOTHER, CHAT, DISCARD, DOWN, EDIT, KEEP, LEFT, NEXT, OPEN, PREVIOUS, REWRITE, RIGHT, SCHEDULE_ALL, STOP, UP,
 };
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::answer::{remarks, use_answer};
 use super::calendar::use_planned_drafts;
 use super::card::{Act, Card, Stage, element_id};
+use super::chat::{COPY, Chat, brief_request, use_local_only};
 use super::empty::NoDrafts;
 use super::entry::take_request;
 use super::lessons::Lessons;
 use super::notices::{NoAccount, outcome, progress, summary, use_connect};
-use crate::backend::{call, use_action, use_query, use_query_for};
+use crate::backend::{call, use_action, use_query, use_query_for, use_query_if};
 use crate::components::{Bar, Button, Glyph, Icon, Look, Menu, MenuItem, Notice, Skeleton, To, use_steady, view};
 use crate::frame::context::{Bound, Undoable, use_commands, use_frame};
 use crate::frame::team::use_reads_only;
 use crate::platform;
 use crate::route::Route;
-use crate::screens::assistant::{ModelSetup, failure};
+use crate::screens::assistant::failure;
 use crate::screens::calendar::{EditorPanel, use_panel};
 use crate::screens::compose::write_in;
 use crate::state::keys::Cmd;
@@ -90,7 +92,20 @@ pub fn Review(props: &Props) -> Html {
     let data = planned.data.clone().unwrap_or_default();
     let drafts: Vec<&PlannedDraftView> = data.drafts.iter().filter(|draft| draft.persona == persona).collect();
     let run = data.runs.iter().find(|run| run.persona == persona);
-    let is_running = planning.is_busy() || run.is_some_and(|run| run.running);
+    // whether the user has opened or closed the chat, and which week it is for
+    let (wants_chat, weeks) = (use_state_eq(|| None::<bool>), use_state_eq(|| 0));
+    let is_local_only = use_local_only(persona);
+    let may_plan = may_edit && has_account == Some(true);
+    let ondone = {
+        let (wants_chat, shortfall, scheduled) = (wants_chat.setter(), shortfall.setter(), scheduled.setter());
+        Callback::from(move |is_imported: bool| {
+            wants_chat.set((!is_imported).then_some(true));
+            shortfall.set(None);
+            scheduled.set(None);
+        })
+    };
+    let answer = use_answer(persona, may_plan && !is_local_only, ondone);
+    let is_running = planning.is_busy() || answer.is_busy || run.is_some_and(|run| run.running);
     let is_writing = is_running || !replacing.borrow().is_empty();
     let unwritten = drafts.iter().filter(|draft| draft.is_unwritten()).count();
     let index = (*position).min(drafts.len().saturating_sub(1));
@@ -109,36 +124,54 @@ pub fn Review(props: &Props) -> Html {
         })
     };
     let today = clock.today();
-    let plan = start.reform(move |weeks: i32| DraftWeek {
-        from: (weeks > 0).then(|| moved(today, 7 * weeks)),
-        ..DraftWeek::default()
-    });
+    let first_day = move |weeks: i32| (weeks > 0).then(|| moved(today, 7 * weeks));
+    let plan = {
+        let (weeks, imported) = (weeks.setter(), answer.imported.setter());
+        start.reform(move |ahead: i32| {
+            weeks.set(ahead);
+            imported.set(None);
+            DraftWeek { from: first_day(ahead), ..DraftWeek::default() }
+        })
+    };
     let write = start.reform(|()| DraftWeek { write_only: true, ..DraftWeek::default() });
     {
         // the request waits while the persona has no account
         let (plan, is_certain) = (plan.clone(), props.is_certain);
         let is_requested = use_mut_ref(|| take_request() && is_certain);
-        use_effect_with(has_account == Some(true) && may_edit, move |is_ready| {
+        use_effect_with(may_plan, move |is_ready| {
             if *is_ready && is_requested.replace(false) {
                 plan.emit(0);
             }
         });
     }
-    // it stays mounted until it reports the model, or the user declines
-    let (offers_model, declined) = (use_state_eq(|| false), use_state_eq(|| false));
-    {
-        let offers_model = offers_model.setter();
-        use_effect_with(has_model == Some(false) && unwritten > 0 && !is_running && may_edit, move |needs_model| {
-            if *needs_model {
-                offers_model.set(true);
-            }
-        });
-    }
-    let onready = {
-        let (offers_model, write) = (offers_model.setter(), write.clone());
+    // an undo brings the drafts back or takes them away, and then the result no longer holds
+    let is_listed = |post: &PostId| drafts.iter().any(|draft| draft.post == *post);
+    let result = scheduled.as_ref().filter(|(done, _)| !done.scheduled.iter().chain(&done.in_review).any(is_listed));
+    let is_written = |post: &PostId| drafts.iter().any(|draft| draft.post == *post && draft.model.is_some());
+    let imported = answer.imported.as_ref().filter(|done| done.added.is_empty() || done.added.iter().any(is_written));
+
+    let is_unplanned = planned.data.is_some() && result.is_none() && (drafts.is_empty() || unwritten > 0);
+    let needs_chat =
+        (has_model == Some(false) && is_unplanned) || imported.is_some_and(|done| done.follow_up.is_some());
+    let is_offered = may_plan && has_model.is_some() && panel.opened.is_none() && wants_chat.unwrap_or(needs_chat);
+    let request = brief_request(persona, first_day(*weeks));
+    let brief = use_query_if((is_offered && !is_running && !is_local_only).then(|| request.clone()));
+    // an empty page says itself why there is no brief
+    let has_chat = is_offered && (current.is_some() || wants_chat.is_some() || is_running || brief.data.is_some());
+    let may_chat = may_plan && !is_local_only;
+    let open_chat = {
+        let (wants_chat, close) = (wants_chat.setter(), panel.opened.map(|_| panel.close.clone()).unwrap_or_default());
         Callback::from(move |()| {
-            offers_model.set(false);
-            write.emit(());
+            close.emit(());
+            wants_chat.set(Some(true));
+            platform::focus_when_drawn(COPY);
+        })
+    };
+    let onmodel = {
+        let (wants_chat, plan, weeks) = (wants_chat.setter(), plan.clone(), *weeks);
+        Callback::from(move |()| {
+            wants_chat.set(None);
+            plan.emit(weeks);
         })
     };
     let stop = {
@@ -199,8 +232,8 @@ pub fn Review(props: &Props) -> Html {
             });
         })
     };
-    // the focus comes back to the current draft when the editor closes, and moves on when its draft is gone
-    use_effect_with((current, panel.opened.is_some(), drafts.len()), |(current, is_editing, _)| {
+    // the focus comes back to the current draft when the editor or the chat closes, and moves on when its draft is gone
+    use_effect_with((current, panel.opened.is_some(), drafts.len(), has_chat), |(current, is_editing, ..)| {
         let is_adrift = platform::focused().is_none_or(|focused| {
             focused.matches("#screen, #screen-title, #week-plan, #planned-posts, .planner").unwrap_or(false)
         });
@@ -236,31 +269,31 @@ pub fn Review(props: &Props) -> Html {
     }
     if panel.opened.is_some() {
         commands.push(bind(&STOP, &panel.close).titled(texts.planner.close_panel()));
-    } else if is_writing {
+    } else if is_writing && !answer.is_busy {
         commands.push(bind(&STOP, &stop));
     }
     if may_edit && !is_running {
         commands.push(Bound { cmd: Cmd::PlanWeek, run: plan.reform(|()| 0), title: None });
     }
+    commands.extend(may_chat.then(|| bind(&CHAT, &open_chat)));
     use_commands(commands);
 
     let discard_all = {
         let (toaster, said) = (toaster.clone(), t.discarded_all(posts.len()));
         move || toaster.run(DiscardPlannedDrafts { posts: posts.clone() }, said.clone())
     };
-    let more = vec![
-        MenuItem::emitting(t.fill_slots(), plan.reform(|()| 0)).icon(Icon::Queue),
-        MenuItem::emitting(t.plan_following(), plan.reform(|()| 1)).icon(Icon::Calendar),
-        MenuItem::new(t.discard_all(), discard_all).icon(Icon::Trash).danger(),
+    let more = [
+        may_chat.then(|| MenuItem::emitting(texts.week_chat.title(), open_chat).icon(Icon::Comment)),
+        Some(MenuItem::emitting(t.fill_slots(), plan.reform(|()| 0)).icon(Icon::Queue)),
+        Some(MenuItem::emitting(t.plan_following(), plan.reform(|()| 1)).icon(Icon::Calendar)),
+        current.map(|_| MenuItem::new(t.discard_all(), discard_all).icon(Icon::Trash).danger()),
     ];
+    let more: Vec<MenuItem> = more.into_iter().flatten().collect();
     let day = |draft: &&PlannedDraftView| clock.local(draft.at).date();
     let days = drafts.first().map(day).zip(drafts.last().map(day));
     let days =
         days.map(|(first, last)| if first == last { texts.time.date(first) } else { texts.time.days(first, last) });
     let sub = html! { if let Some(days) = days { { format!("{days} · {}", t.drafts(drafts.len())) } } };
-    // an undo brings the drafts back, and then the result no longer holds
-    let is_listed = |post: &PostId| drafts.iter().any(|draft| draft.post == *post);
-    let result = scheduled.as_ref().filter(|(done, _)| !done.scheduled.iter().chain(&done.in_review).any(is_listed));
     let stopped = run.and_then(|run| run.stopped.as_ref()).filter(|error| is_failure(error) && unwritten > 0);
     let error = planning.error().or(scheduling.error()).or(stopped).filter(|_| !is_running);
     let cards = drafts.iter().map(|draft| {
@@ -279,7 +312,7 @@ pub fn Review(props: &Props) -> Html {
         true if has_account == Some(false) => html! { <NoAccount onconnect={connect} /> },
         true => html! {
             <>
-                <NoDrafts shortfall={*shortfall} scheduled={result.map(|(_, week)| week.clone()).unwrap_or_default()} {may_edit} onplan={plan.clone()} />
+                <NoDrafts shortfall={*shortfall} scheduled={result.map(|(_, week)| week.clone()).unwrap_or_default()} {may_edit} {has_chat} onplan={plan.clone()} />
                 <Lessons {persona} {may_edit} />
             </>
         },
@@ -293,35 +326,37 @@ pub fn Review(props: &Props) -> Html {
     });
     let is_idle = !is_writing && !drafts.is_empty() && may_edit;
     let was_refused = run.is_some_and(|run| run.stopped.is_none() && run.done > 0);
-    let shows_setup = *offers_model && !*declined && unwritten > 0;
-    let resume = match has_model {
-        Some(true) => write.reform(|_: MouseEvent| ()),
-        _ => declined.setter().to_callback().reform(|_: MouseEvent| false),
+    let waiting = match has_model {
+        _ if answer.is_busy => texts.week_chat.importing(),
+        Some(true) if is_running => t.planning(),
+        _ => t.choosing(),
     };
+    let show_chat = wants_chat.setter().to_callback().reform(Some);
     html! {
         <div class={classes!("planner", panel.opened.map(|_| "with-panel"))}>
             <div class="planner-main">
                 <Bar title={t.title()} {sub}>
                     { props.choice.clone() }
                     <To route={Route::Calendar} class="btn quiet plan-back"><Glyph icon={Icon::Calendar} />{ texts.frame.calendar() }</To>
-                    if may_edit && !drafts.is_empty() {
+                    if may_plan || (may_edit && !drafts.is_empty()) {
                         <Menu id="plan-more" label={texts.inbox.more()} trigger={html! { <Glyph icon={Icon::More} /> }} items={more} class={classes!("btn", "quiet", "icon-only")} end=true />
+                    }
+                    if may_edit && !drafts.is_empty() {
                         <Button id="plan-schedule-all" look={Look::Go} keys={Cmd::Own(&SCHEDULE_ALL)} disabled={is_writing} busy={scheduling.is_busy()} onclick={onschedule}>{ t.schedule_all() }</Button>
                     }
                 </Bar>
-                if is_writing { { progress(run, &stop, texts) } }
+                if is_writing { { progress(run, waiting, (!answer.is_busy).then_some(&stop), texts) } }
                 <div id="week-plan" class="week-plan" data-writing={is_writing.to_string()}>
                     if let Some(error) = error { { failure(error, texts) } }
-                    if let Some((done, _)) = result { { outcome(done, &open, texts) } }
-                    if shows_setup {
-                        <section class="card stack plan-model" aria-label={t.write_them()} data-own-keys="">
-                            <p class="sm muted">{ t.unwritten(unwritten) }</p>
-                            <ModelSetup {onready} onskip={declined.setter().to_callback().reform(|()| true)} />
-                        </section>
-                    } else if is_idle && unwritten > 0 {
-                        <Notice actions={html! { <Button id="plan-write" icon={Icon::Sparkle} onclick={resume}>{ t.write_them() }</Button> }}>{ if was_refused { t.refused(unwritten) } else { t.unwritten(unwritten) } }</Notice>
+                    if let Some((done, week)) = result { { outcome(done, week, &open, texts) } }
+                    if let Some(done) = imported { { remarks(done, &toaster) } }
+                    if has_chat {
+                        <Chat {request} {brief} answer={answer.clone()} {is_local_only} has_model={has_model == Some(true)} onweek={weeks.setter().to_callback()}
+                            onchoosing={show_chat.reform(|()| true)} {onmodel} onclose={show_chat.reform(|()| false)} />
+                    } else if is_idle && unwritten > 0 && has_model == Some(true) {
+                        <Notice actions={html! { <Button id="plan-write" icon={Icon::Sparkle} onclick={write.reform(|_: MouseEvent| ())}>{ t.write_them() }</Button> }}>{ if was_refused { t.refused(unwritten) } else { t.unwritten(unwritten) } }</Notice>
                     }
-                    if let Some(shortfall) = shortfall.filter(|_| is_idle) {
+                    if let Some(shortfall) = shortfall.filter(|shortfall| is_idle && !(has_chat && *shortfall == Shortfall::NoTopics)) {
                         <Notice>{ if shortfall == Shortfall::NoTopics { t.few_topics() } else { t.no_more_slots() } }</Notice>
                     }
                     { body }

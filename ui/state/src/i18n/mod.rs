@@ -119,6 +119,7 @@ locale::texts! {
     voice,
     website,
     website_problems,
+    week_chat,
     week_plan,
     welcome,
     white_label,

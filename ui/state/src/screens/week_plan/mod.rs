@@ -22,6 +22,7 @@ pub const OPEN: Shortcut = Shortcut::new(Route::WeekPlan, "Enter", |t| t.ideas.o
 pub const REWRITE: Shortcut = Shortcut::new(Route::WeekPlan, "r", |t| t.week_plan.rewrite());
 pub const ANOTHER: Shortcut = Shortcut::new(Route::WeekPlan, "n", |t| t.week_plan.another());
 pub const DISCARD: Shortcut = Shortcut::new(Route::WeekPlan, "Delete", |t| t.week_plan.discard());
+pub const CHAT: Shortcut = Shortcut::new(Route::WeekPlan, "p", |t| t.week_chat.title());
 pub const STOP: Shortcut = Shortcut::new(Route::WeekPlan, "Escape", |t| t.week_plan.stop());
 pub const SCHEDULE_ALL: Shortcut = Shortcut::new(Route::WeekPlan, "Enter", |t| t.week_plan.schedule_all()).with_main();
 
@@ -33,6 +34,7 @@ pub const ENTRY: Entry = Entry::page(Place::Behind(Route::Calendar), |t| t.week_
         REWRITE,
         ANOTHER,
         DISCARD,
+        CHAT,
         STOP,
         OPEN,
         NEXT,

@@ -1,0 +1,111 @@
+//! A chat's answer: it is imported as soon as it is pasted, and what came of it stands above the drafts.
+
+use contract::week_brief::{ImportWeekPlan, WeekImported};
+use contract::{ApiError, Code};
+use domain::id::PersonaId;
+use gloo_events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast as _;
+use web_sys::ClipboardEvent;
+use yew::prelude::*;
+
+use crate::backend::{call, use_action};
+use crate::components::{Button, Icon, Notice, NoticeTone, use_steady};
+use crate::frame::context::{Toaster, use_frame};
+use crate::i18n::Texts;
+use crate::platform;
+
+pub const FIELD: &str = "plan-answer";
+
+#[derive(Clone, PartialEq)]
+pub struct Answer {
+    /// It stays until it is imported.
+    pub text: UseStateHandle<String>,
+    pub is_busy: bool,
+    pub error: Option<ApiError>,
+    pub imported: UseStateHandle<Option<WeekImported>>,
+    pub import: Callback<String>,
+}
+
+/// While `takes_pastes`, a text that is pasted outside the page's other fields is an answer. `ondone` tells whether it was imported.
+#[hook]
+pub fn use_answer(persona: PersonaId, takes_pastes: bool, ondone: Callback<bool>) -> Answer {
+    let (texts, _, toaster) = use_frame();
+    let (text, imported, action) = (use_state_eq(String::new), use_state_eq(|| None), use_action());
+    let import = {
+        let (text, imported, action) = (text.setter(), imported.setter(), action.clone());
+        use_steady(Callback::from(move |answer: String| {
+            if action.is_busy() {
+                return;
+            }
+            text.set(answer.clone());
+            let mut command = ImportWeekPlan::default();
+            (command.persona, command.text) = (Some(persona), answer);
+            let (text, imported, toaster, ondone) = (text.clone(), imported.clone(), toaster.clone(), ondone.clone());
+            action.try_spawn(async move {
+                let result = call(command).await;
+                ondone.emit(result.is_ok());
+                let done = result?;
+                match done.added.len() {
+                    0 if done.unchanged > 0 => toaster.say(texts.week_chat.unchanged()),
+                    0 => {}
+                    added => toaster.done_in_steps(texts.week_chat.added(added), &done.undo),
+                }
+                text.set(String::new());
+                imported.set(Some(done));
+                Ok(())
+            });
+        }))
+    };
+    use_effect_with(takes_pastes.then(|| import.clone()), |import| {
+        let listener = platform::window().zip(import.clone()).map(|(window, import)| {
+            EventListener::new_with_options(
+                &window,
+                "paste",
+                EventListenerOptions::enable_prevent_default(),
+                move |event| {
+                    if let Some(answer) = event.dyn_ref().and_then(pasted) {
+                        event.prevent_default();
+                        import.emit(answer);
+                    }
+                },
+            )
+        });
+        move || drop(listener)
+    });
+    Answer { text, is_busy: action.is_busy(), error: action.error().cloned(), imported, import }
+}
+
+fn pasted(event: &ClipboardEvent) -> Option<String> {
+    let is_for_another = platform::focused().filter(|focused| focused.id() != FIELD).is_some_and(|focused| {
+        let panel = focused.closest("#calendar-panel, [data-own-keys]:not(#plan-chat)");
+        platform::is_typing() || panel.is_ok_and(|panel| panel.is_some())
+    });
+    let text = event.clipboard_data()?.get_data("text/plain").ok()?;
+    (!is_for_another && !platform::dialog_is_open() && !text.trim().is_empty()).then_some(text)
+}
+
+/// The brief and the import word their own refusals in the user's language.
+pub fn refusal(error: &ApiError, texts: &'static Texts) -> String {
+    if error.code == Code::BadRequest && error.model.is_none() { error.message.clone() } else { texts.error(error) }
+}
+
+/// Nothing, if all went well.
+pub fn remarks(done: &WeekImported, toaster: &Toaster) -> Html {
+    let t = toaster.texts.week_chat;
+    if done.notes.is_empty() && done.follow_up.is_none() {
+        return Html::default();
+    }
+    let actions = html! {
+        if let Some(message) = &done.follow_up {
+            <Button id="plan-follow-up" icon={Icon::Copy} title={message.clone()} onclick={toaster.copies(message)}>{ t.copy_follow_up() }</Button>
+        }
+    };
+    html! {
+        <div id="plan-remarks">
+            <Notice tone={NoticeTone::Warn} {actions}>
+                { for done.notes.iter().map(|note| html! { <p dir="auto">{ note }</p> }) }
+                if done.follow_up.is_some() { <p>{ t.follow_up() }</p> }
+            </Notice>
+        </div>
+    }
+}

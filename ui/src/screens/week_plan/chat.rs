@@ -1,0 +1,195 @@
+//! Planning with any chat: copy the brief, and paste the answer back. A key or a local model is the second way.
+
+use contract::models::GetAssistant;
+use contract::week_brief::{GetWeekBrief, WeekBrief};
+use domain::id::PersonaId;
+use jiff::civil::Date;
+use ui_state::clipboard::copy_image;
+use web_sys::HtmlImageElement;
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+use super::answer::{Answer, FIELD, refusal};
+use crate::backend::{Query, use_query};
+use crate::components::{
+    Button, Dialog, Glyph, Icon, IconButton, Look, Notice, NoticeTone, Segmented, Skeleton, TextArea, view,
+};
+use crate::frame::context::use_frame;
+use crate::platform;
+use crate::screens::assistant::ModelSetup;
+
+pub const COPY: &str = "plan-copy-brief";
+
+pub fn brief_request(persona: PersonaId, from: Option<Date>) -> GetWeekBrief {
+    let mut request = GetWeekBrief::default();
+    (request.persona, request.from) = (Some(persona), from);
+    request
+}
+
+/// No text of this persona may leave the computer, so no chat can plan for it.
+#[hook]
+pub fn use_local_only(persona: PersonaId) -> bool {
+    use_query(GetAssistant {}).data.is_some_and(|it| it.local_only || it.local_only_personas.contains(&persona))
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Shown {
+    Brief,
+    Photos,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub request: GetWeekBrief,
+    /// The reply to `request`. It is fetched ahead, because a web view copies only during a click.
+    pub brief: Query<WeekBrief>,
+    pub answer: Answer,
+    pub is_local_only: bool,
+    pub has_model: bool,
+    /// This week (0) or the one after it (1).
+    pub onweek: Callback<i32>,
+    /// The models are shown. Keep this mounted from then on, or `onmodel` never comes.
+    pub onchoosing: Callback<()>,
+    /// The user has chosen a model here.
+    pub onmodel: Callback<()>,
+    pub onclose: Callback<()>,
+}
+
+#[component]
+pub fn Chat(props: &Props) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let (t, answer) = (texts.week_chat, &props.answer);
+    let (shown, copied) = (use_state_eq(|| None::<Shown>), use_state_eq(|| None::<GetWeekBrief>));
+    // the choice of a model stays until it has reported one
+    let (offers_model, is_unfolded) = (*use_state(|| !props.has_model), use_state_eq(|| false));
+    let onchoosing = props.onchoosing.clone();
+    use_effect_with(offers_model && (*is_unfolded || props.is_local_only), move |is_choosing| {
+        if *is_choosing {
+            onchoosing.emit(());
+        }
+    });
+    let brief = props.brief.data.clone().filter(|_| !props.brief.previous && props.brief.error.is_none());
+    let copy = {
+        let (brief, request, copied, shown) = (brief.clone(), props.request.clone(), copied.setter(), shown.setter());
+        Callback::from(move |_: MouseEvent| {
+            let Some(brief) = brief.clone() else { return };
+            let (toaster, request, copied, shown) = (toaster.clone(), request.clone(), copied.clone(), shown.clone());
+            spawn_local(async move {
+                if platform::copy(&brief.text).await.is_err() {
+                    shown.set(Some(Shown::Brief));
+                    return toaster.complain(t.brief_failed());
+                }
+                toaster.say(t.brief_copied());
+                copied.set(Some(request));
+                shown.set(None);
+                platform::after_dialog(|| platform::focus_id(FIELD));
+            });
+        })
+    };
+    let show = shown.setter().to_callback();
+    let (is_copied, is_refused) = (copied.as_ref() == Some(&props.request), props.brief.error.is_some());
+    let weeks = vec![("0".into(), t.this_week().into()), ("1".into(), t.following_week().into())];
+    let week = if props.request.from.is_some() { "1" } else { "0" };
+    let import = {
+        let text = answer.text.clone();
+        answer.import.reform(move |_: MouseEvent| (*text).clone())
+    };
+    let steps = html! {
+        <ol class="plan-steps">
+            <li class="stack">
+                <p class="label">{ t.copy_step() }</p>
+                <p class="hint">{ t.copy_hint() }</p>
+                if let Some(error) = &props.brief.error { <Notice tone={NoticeTone::Warn}>{ refusal(error, texts) }</Notice> }
+                <div class="row wrap">
+                    <Button id={COPY} look={if is_copied { Look::Plain } else { Look::Go }} icon={if is_copied { Icon::Check } else { Icon::Copy }}
+                        disabled={is_refused} busy={brief.is_none() && !is_refused} onclick={copy.clone()}>{ t.copy_brief() }</Button>
+                    <Button id="plan-read-brief" look={Look::Quiet} disabled={brief.is_none()} onclick={show.reform(|_: MouseEvent| Some(Shown::Brief))}>{ t.read_brief() }</Button>
+                    if brief.as_ref().is_some_and(|brief| !brief.photos.is_empty()) {
+                        <Button id="plan-photos" look={Look::Quiet} onclick={show.reform(|_: MouseEvent| Some(Shown::Photos))}>{ t.add_photos() }</Button>
+                    }
+                </div>
+            </li>
+            <li class="stack">
+                <label class="label" for={FIELD}>{ t.paste_step() }</label>
+                <TextArea id={FIELD} rows=3 label={t.paste_step()} placeholder={t.paste_hint()} value={(*answer.text).clone()}
+                    wrong={answer.error.is_some()} oninput={answer.text.setter().to_callback()} />
+                if let Some(error) = &answer.error { <Notice tone={NoticeTone::Bad}>{ refusal(error, texts) }</Notice> }
+                if !answer.text.trim().is_empty() && !answer.is_busy {
+                    <div class="row"><Button id="plan-import" onclick={import}>{ t.import() }</Button></div>
+                }
+            </li>
+        </ol>
+    };
+    let unfold = is_unfolded.setter().to_callback().reform(|_: Event| true);
+    let setup = html! { <ModelSetup for_week=true local_only={props.is_local_only} onready={props.onmodel.clone()} /> };
+    let title = if props.is_local_only { texts.model_setup.title() } else { t.title() };
+    let copy_brief = html! { <Button look={Look::Go} icon={Icon::Copy} onclick={copy}>{ t.copy_brief() }</Button> };
+    html! {
+        <section id="plan-chat" class="card stack plan-chat" aria-label={title} data-own-keys="">
+            <div class="row wrap">
+                <Glyph icon={Icon::Sparkle} />
+                <h2 class="grow">{ title }</h2>
+                if !props.is_local_only {
+                    <Segmented label={t.week()} options={weeks} value={week} onchange={props.onweek.reform(|week: AttrValue| i32::from(week == "1"))} />
+                }
+                <IconButton id="plan-chat-close" icon={Icon::Cross} label={texts.frame.close()} onclick={props.onclose.reform(|_: MouseEvent| ())} />
+            </div>
+            if props.is_local_only {
+                <p class="hint">{ t.local_only() }</p>
+                if offers_model { { setup } }
+            } else {
+                { steps }
+                if offers_model {
+                    <details class="plan-other-way" ontoggle={unfold}>
+                        <summary id="plan-other-way" class="sm">{ t.other_way() }</summary>
+                        if *is_unfolded { { setup } }
+                    </details>
+                }
+            }
+            <Dialog open={*shown == Some(Shown::Brief)} title={t.brief()} wide=true reading=true onclose={show.reform(|()| None)} footer={copy_brief}>
+                <pre class="assistant-prompt" dir="auto">{ brief.as_ref().map(|brief| brief.text.as_str()).unwrap_or_default() }</pre>
+            </Dialog>
+            if *shown == Some(Shown::Photos) { <Photos request={props.request.clone()} onclose={show.reform(|()| None)} /> }
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct PhotosProps {
+    request: GetWeekBrief,
+    onclose: Callback<()>,
+}
+
+/// The contact sheet, for a chat that can see images.
+#[component]
+fn Photos(props: &PhotosProps) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let (t, node) = (texts.week_chat, use_node_ref());
+    let mut request = props.request.clone();
+    request.contact_sheet = true;
+    let brief = use_query(request);
+    let onclick = {
+        let (node, onclose) = (node.clone(), props.onclose.clone());
+        move |_: MouseEvent| {
+            let Some(image) = node.cast::<HtmlImageElement>() else { return };
+            let (toaster, onclose) = (toaster.clone(), onclose.clone());
+            spawn_local(async move {
+                if copy_image(&image).await.is_err() {
+                    return toaster.complain(t.photos_failed());
+                }
+                toaster.say(t.photos_copied());
+                onclose.emit(());
+            });
+        }
+    };
+    let is_there = brief.data.as_ref().is_some_and(|brief| brief.contact_sheet.is_some());
+    let footer = html! { <Button id="plan-copy-photos" look={Look::Go} icon={Icon::Copy} disabled={!is_there} {onclick}>{ t.copy_photos() }</Button> };
+    let sheet = view(&brief, html! { <Skeleton rows=6 /> }, |brief| {
+        html! { if let Some(src) = brief.contact_sheet.clone() { <img ref={node.clone()} class="plan-sheet" {src} alt={t.photos()} /> } }
+    });
+    html! {
+        <Dialog open=true title={t.photos()} wide=true reading=true onclose={props.onclose.clone()} {footer}>
+            <div class="stack"><p class="hint">{ t.photos_hint() }</p>{ sheet }</div>
+        </Dialog>
+    }
+}
