@@ -24,6 +24,8 @@ use crate::ai::model::Model;
 const POST_TOKENS: u32 = 650;
 /// What every provider allows in one answer.
 const ANSWER_TOKENS_MAX: u32 = 8_000;
+/// Tokens. With fewer, the contact sheet or the model's thinking could push out the brief's start, which Ollama drops silently.
+const CONTEXT_MIN: u64 = 8_000;
 /// A smaller file has about four billion parameters at most. Such a model takes minutes to fail at a plan.
 const WEIGHTS_MIN: u64 = 4_000_000_000;
 
@@ -101,7 +103,7 @@ impl Planner {
         let mut brief = Message::new(Role::User, blocking(move || shared.brief()).await?);
         let max_tokens =
             POST_TOKENS.saturating_mul(u32::try_from(places.len() + 1).unwrap_or(u32::MAX)).min(ANSWER_TOKENS_MAX);
-        let needed = estimate_tokens(&brief.text) * 5 / 4 + u64::from(max_tokens);
+        let needed = CONTEXT_MIN.max(estimate_tokens(&brief.text) * 5 / 4 + u64::from(max_tokens));
         let mut context = model.endpoint.context_tokens(&model.name).await.map(u64::from);
         if context.is_some_and(|context| context < needed) && model.endpoint.load(&model.name, model.timeout).await {
             context = model.endpoint.context_tokens(&model.name).await.map(u64::from);
