@@ -8,7 +8,7 @@ use jiff::civil::Date;
 use meaning::{Change, Difference, Keep, Subject, Value};
 
 use super::names::Names;
-use super::support::{Evidence, Index};
+use super::support::{Evidence, Index, spaced};
 use super::values::Values;
 use super::{Post, Week};
 use crate::check::{is_garbled, wrong_language};
@@ -90,7 +90,7 @@ impl<'a> Checker<'a> {
         }
         let words = cut(&post.words(), 2 * TEXT_MAX);
         problems.extend(self.differences(&words, &evidence, &names));
-        problems.extend(self.misquotations(post, &names));
+        problems.extend(self.misquotations(post, &evidence, &names));
         problems.extend(self.wrong_photo(post, &words));
         problems.extend(self.form(post, &words, others));
 
@@ -164,7 +164,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Somebody's words must be exactly theirs.
-    fn misquotations(&self, post: &Post, names: &Names<'_>) -> Vec<Problem> {
+    fn misquotations(&self, post: &Post, evidence: &Evidence, names: &Names<'_>) -> Vec<Problem> {
         let author = post.card.get("author");
         if post.format != Some(Format::Quotation) && author.is_none() {
             return Vec::new();
@@ -181,6 +181,21 @@ impl<'a> Checker<'a> {
                 .next()
                 .is_some_and(|name| name.starts_with(char::is_uppercase) && !names.is_quoted(name))
         };
+        // a review's line ends with its author
+        let credited = on_card.and_then(|words| {
+            let words = spaced(words);
+            evidence
+                .near
+                .lines()
+                .filter(|line| spaced(line).contains(&words))
+                .find_map(|line| Some(spaced(line.rsplit_once("” — ")?.1)))
+        });
+        let is_other = |author: &str| {
+            credited
+                .as_ref()
+                .is_some_and(|credited| !spaced(author).split_whitespace().any(|word| credited.contains(word)))
+        };
+        let is_stranger = |author: &&str| is_stranger(author) || is_other(author);
         wrong.chain(author.map(String::as_str).filter(is_stranger)).map(invented).collect()
     }
 

@@ -106,6 +106,13 @@ impl<'a> Values<'a> {
             }
             Value::Period("tomorrow") => event.is_none_or(|event| event == day.saturating_add(1.day())),
             Value::Period(_) => true,
+            // the source's amount has no currency that is recognised, so the page must have the post's sign for it
+            Value::Amount(_, Unit::Currency(_)) if has(&self.near) && !has_rival => {
+                let sign = written.trim_matches(|letter: char| letter.is_numeric() || " .,\u{a0}".contains(letter));
+                let page = self.evidence.source.map_or("", |source| self.index.text(source));
+                page.contains(sign)
+                    || !self.near.iter().any(|known| follows(value, &known.value) && self.follows_word(known))
+            }
             _ if has(&self.near) => true,
             // a phone number or a product's name is often in the footer or the title
             Value::Code(_) => self.index.count(written) > 0,
@@ -135,6 +142,15 @@ impl<'a> Values<'a> {
             Value::Amount(_, Unit::Currency(_)) => spaced(&self.evidence.near).contains(&spaced(written)),
             _ => has(&self.around) || spaced(&self.evidence.near).contains(&spaced(written)),
         }
+    }
+
+    /// Whether a quoted number has an abbreviation before it, such as "SFr.".
+    fn follows_word(&self, known: &Fact) -> bool {
+        let before = self.evidence.near.get(..known.span.start).unwrap_or_default().trim_end_matches(' ');
+        let word = before.rsplit(char::is_whitespace).next().unwrap_or_default();
+        (2..=4).contains(&word.len())
+            && word.starts_with(char::is_uppercase)
+            && (word.ends_with('.') || !word.contains(char::is_lowercase))
     }
 
     /// Whether the sources have this number beside a word that tells what it is, such as a street's name.

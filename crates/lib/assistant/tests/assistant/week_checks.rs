@@ -118,6 +118,7 @@ fn a_value_from_the_next_row_or_the_next_sentence_is_found() {
     week.sources.extend([
         source("Story", &story),
         source("Hours", hours),
+        source("Swiss", "Cake | SFr. 45.00"),
         source("案内", "診療は火曜の9:00からです。"),
     ]);
     for (text, support, is_right) in [
@@ -126,6 +127,8 @@ fn a_value_from_the_next_row_or_the_next_sentence_is_found() {
         ("We're open Friday to Sunday. Saturday: 9am – 4pm.", hours, true),
         ("On Saturday we open at 10am.", hours, false),
         ("We're open Thursday to Sunday.", hours, false),
+        ("Our cake is SFr. 45.00.", "Cake | SFr. 45.00", true),
+        ("Our cake is €45.00.", "Cake | SFr. 45.00", false),
         ("We opened in 2019.", "We opened in 2011. We have baked", false),
         ("火曜にお越しください。", "診療は火曜の9:00からです。", true),
         ("水曜にお越しください。", "診療は火曜の9:00からです。", false),
@@ -151,6 +154,8 @@ fn cards_slides_short_versions_and_photos_are_checked_too() {
     }
     let card = json!({ "headline": "The best bread that I have ever eaten.", "author": "Helen Marsh" });
     assert_eq!(check("Thank you!", REVIEW, json!({ "card": card })).problems.len(), 1);
+    let card = json!({ "headline": REVIEW[0], "author": "Tom Okafor" });
+    assert_eq!(check("Thank you!", &[REVIEW[0], "Tom Okafor"], json!({ "card": card })).problems.len(), 1);
     let photo = json!({ "photo": portrait().number });
     assert_eq!(check("Meet Priya.", PRIYA, photo.clone()).problems, []);
     assert_eq!(check("Meet Tom.", &["Tom Okafor looks after the counter."], photo).problems.len(), 1);
