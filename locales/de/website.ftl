@@ -28,6 +28,7 @@ photo-number = Foto { $number }
 facts-hint = Beiträge entstehen daraus und werden damit abgeglichen. Öffnen Sie einen Eintrag, um ihn zu korrigieren.
 no-facts = Es wurden keine Fakten gefunden. Sie können der Persona später Seiten und Dateien hinzufügen.
 skipped = Nicht gelesen: { $pages }
+skipped-robots = Die robots.txt der Website sperrt sie ganz oder teilweise für Apps.
 feed = Beiträge zu neuen Artikeln der Website vorschlagen
 audience = Zielgruppe und Themen
 readers = Für wen die Beiträge sind

@@ -33,6 +33,7 @@ facts-hint = Posts are written from these, and checked against them. Open one to
 no-facts = No facts were found. You can add pages and files to the persona later.
 # $pages (String)
 skipped = Not read: { $pages }
+skipped-robots = The website’s robots.txt keeps apps out of these, or some of them.
 feed = Suggest posts about the website’s new articles
 audience = Audience and topics
 readers = Who the posts are for

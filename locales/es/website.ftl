@@ -28,6 +28,7 @@ photo-number = Foto { $number }
 facts-hint = Las publicaciones se escriben y se comprueban con estos datos. Abre uno para corregirlo.
 no-facts = No se han encontrado datos. Podrás añadir páginas y archivos a la identidad más tarde.
 skipped = Sin leer: { $pages }
+skipped-robots = El robots.txt del sitio impide que las aplicaciones los lean, todos o algunos.
 feed = Sugerir publicaciones sobre los artículos nuevos del sitio
 audience = Público y temas
 readers = Para quién son las publicaciones

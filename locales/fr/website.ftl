@@ -28,6 +28,7 @@ photo-number = Photo { $number }
 facts-hint = Les posts sont rédigés et vérifiés à partir de ces faits. Ouvrez-en un pour le corriger.
 no-facts = Aucun fait trouvé. Vous pourrez ajouter des pages et des fichiers au persona plus tard.
 skipped = Pages non lues : { $pages }
+skipped-robots = Le fichier robots.txt du site en interdit tout ou partie aux applications.
 feed = Proposer des posts sur les nouveaux articles du site
 audience = Audience et sujets
 readers = À qui s’adressent les posts

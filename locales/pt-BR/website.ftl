@@ -28,6 +28,7 @@ photo-number = Foto { $number }
 facts-hint = Os posts são escritos e conferidos com base neles. Abra um para corrigir.
 no-facts = Nenhum fato foi encontrado. Você pode adicionar páginas e arquivos à persona depois.
 skipped = Não lidas: { $pages }
+skipped-robots = O robots.txt do site impede que apps leiam todos ou alguns deles.
 feed = Sugerir posts sobre os novos artigos do site
 audience = Público e temas
 readers = Para quem são os posts

@@ -69,12 +69,13 @@ pub fn facts(session: &Session, review: &Review, texts: &'static Texts) -> Html 
             </li>
         }
     });
+    let is_barred = skipped.iter().any(|page| page.problem == contract::website::WebsiteProblem::Robots);
     let unread = skipped.iter().map(|page| short_url(&page.url)).collect::<Vec<_>>().join(", ");
     html! {
         <section id="website-facts" class="card website-section">
             <div><h3>{ texts.facts.title() }</h3><p class="hint">{ if all.is_empty() { t.no_facts() } else { t.facts_hint() } }</p></div>
             if !all.is_empty() { <ul class="list">{ for rows }</ul> }
-            if !skipped.is_empty() { <p class="hint website-skipped">{ t.skipped(&unread) }</p> }
+            if !skipped.is_empty() { <p class="hint website-skipped">{ t.skipped(&unread) }if is_barred { { " " }{ t.skipped_robots() } }</p> }
             if review.proposal.feed.is_some() {
                 <Switch id="website-feed" label={t.feed()} on={review.keeps(Item::Feed)} onchange={toggle::<bool>(session, Item::Feed)} />
             }
