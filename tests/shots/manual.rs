@@ -17,6 +17,8 @@ const RECORDED: (&str, &str) = (
     "SmolLM2-1.7B-Instruct",
     "Our home brewing class is back on Saturday at 10 am. Tickets cost £25, and you will take home a bag of fresh coffee.",
 );
+/// Claude's unedited answer to the brief for `Site::bakery`. Its class is on 16 January 2027, so a later picture needs a new one.
+const WEEK: &str = include_str!("week-answer.txt");
 const PATIENCE: Duration = Duration::from_secs(400);
 
 impl Shots {
@@ -29,12 +31,7 @@ impl Shots {
         window.command("Open the sample workspace");
         window.see_within("nothing here is real", PATIENCE);
         self.screens();
-        self.writing()?;
-        // all seven days fit into this size
-        window.resize(1440, 900);
-        window.show("#/calendar/plan", ".planned-post img");
-        self.take("week-plan");
-        Ok(())
+        self.writing()
     }
 
     fn first_steps(&self) {
@@ -61,6 +58,27 @@ impl Shots {
         window.find("//*[@id='backup-folder']");
         self.take("backups");
         window.discard();
+        self.week(&site);
+    }
+
+    fn week(&self, site: &Site) {
+        let (window, [(width, height), _]) = (&self.window, SIZES);
+        for network in ["instagram", "linkedin", "x"] {
+            let account =
+                json!({ "network": network, "handle": "harbourbakery", "url": "", "premium": false, "account": null });
+            window.call("add_by_hand", &account);
+        }
+        let proposed = window.call("propose_persona", &json!({ "url": site.url() }));
+        window.call("accept_persona", &json!({ "proposal": proposed.get("proposal") }));
+        // without its code and slots, it is for this workspace and this week
+        let is_kept = |line: &&str| !line.contains("\"plan\":") && !line.contains("\"slot\":");
+        window
+            .call("import_week_plan", &json!({ "text": WEEK.lines().filter(is_kept).collect::<Vec<_>>().join("\n") }));
+        // all seven days fit into this size
+        window.resize(1760, 1100);
+        window.show("#/calendar/plan", ".planned-post img");
+        self.take("week-plan");
+        window.resize(width, height);
     }
 
     fn screens(&self) {
