@@ -29,3 +29,5 @@ follow-up = Einige Beiträge fehlen oder brauchen eine Korrektur. Senden Sie die
 copy-follow-up = Nachfrage kopieren
 other-way = API-Schlüssel oder ein Modell auf diesem Computer verwenden
 local-only = Diese Persona erlaubt nur Modelle auf diesem Computer. Für eine gute Woche braucht es ein großes.
+without = Ohne Chat planen
+replaces = Die Entwürfe unten übernehmen den Wortlaut Ihrer Quellen. Die Antwort ersetzt alle, die Sie nicht behalten oder bearbeiten.

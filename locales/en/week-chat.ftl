@@ -32,3 +32,5 @@ follow-up = Some posts are missing or need a correction. Send the follow-up to t
 copy-follow-up = Copy follow-up
 other-way = Use an API key or a model on this computer
 local-only = This persona allows only models on this computer. It takes a large one to plan a good week.
+without = Plan without a chat
+replaces = The drafts below are in your sources’ own words. The answer replaces those that you don’t keep or edit.

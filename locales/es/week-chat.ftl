@@ -29,3 +29,5 @@ follow-up = Faltan publicaciones o hay que corregirlas. Envía el mensaje de seg
 copy-follow-up = Copiar seguimiento
 other-way = Usar una clave de API o un modelo de este equipo
 local-only = Esta identidad solo permite modelos de este equipo. Para planificar una buena semana hace falta uno grande.
+without = Planificar sin chat
+replaces = Los borradores de abajo usan las palabras de tus fuentes. La respuesta sustituye los que no conserves ni edites.

@@ -29,3 +29,5 @@ follow-up = Des posts manquent ou sont à corriger. Envoyez la relance au même 
 copy-follow-up = Copier la relance
 other-way = Utiliser une clé API ou un modèle sur cet ordinateur
 local-only = Ce persona n’autorise que les modèles de cet ordinateur. Il en faut un grand pour bien planifier une semaine.
+without = Planifier sans chat
+replaces = Les brouillons ci-dessous reprennent les mots de vos sources. La réponse remplace ceux que vous n’avez ni gardés ni modifiés.

@@ -29,3 +29,5 @@ follow-up = Alguns posts estão faltando ou precisam de correção. Envie a mens
 copy-follow-up = Copiar acompanhamento
 other-way = Usar uma chave de API ou um modelo deste computador
 local-only = Esta persona só permite modelos deste computador. Para planejar uma boa semana, é preciso um modelo grande.
+without = Planejar sem chat
+replaces = Os rascunhos abaixo usam as palavras das suas fontes. A resposta substitui os que você não mantiver nem editar.

@@ -372,6 +372,7 @@ pub fn Editor(props: &Props) -> Html {
                     }
                     if reads_only { <div class="notices"><Notice>{ texts.approvals.reads_only() }</Notice></div> }
                     <AccountsRow accounts={props.accounts.clone()} outline={outline.clone()} {standings} {layer} {locked} on_layer={hands.layer.clone()} on_edit={hands.edit.clone()} />
+                    if !locked { <OtherWords sheet={sheet.clone()} networks={unreached} is_edited={sheet.is_edited()} on_edit={hands.edit.clone()} /> }
                     <ArticleTitles networks={networks.clone()} accounts={targets.clone()} options={content.options.clone()} {locked}
                         on_set={on_set.clone()} />
                     <div class="card writing">
@@ -385,7 +386,6 @@ pub fn Editor(props: &Props) -> Html {
                                 focus={wish.clone().filter(|focus| focus.part == parts)} hands={hands.clone()} on_remove={off_comment} />
                         }
                     </div>
-                    if !locked { <OtherWords sheet={sheet.clone()} networks={unreached} is_edited={sheet.is_edited()} on_edit={hands.edit.clone()} /> }
                     <super::format::StyleWarning subject={subject.clone()} {locked} />
                     <Inserts sheet={sheet.clone()} {layer} persona={draft.persona} part={current_part.clone()} {parts} {has_comment} hands={hands.clone()} {locked} />
                     if !locked { <Assistant subject={subject.clone()} /> }

@@ -104,7 +104,7 @@ pub fn remarks(done: &WeekImported, toaster: &Toaster) -> Html {
         <div id="plan-remarks">
             <Notice tone={NoticeTone::Warn} {actions}>
                 { for done.notes.iter().map(|note| html! { <p dir="auto">{ note }</p> }) }
-                if done.follow_up.is_some() { <p>{ t.follow_up() }</p> }
+                if done.follow_up.is_some() && (done.notes.is_empty() || !done.doubtful.is_empty()) { <p>{ t.follow_up() }</p> }
             </Notice>
         </div>
     }

@@ -139,7 +139,7 @@ pub fn Card(props: &Props) -> Html {
                         if let Some(state) = state { <span class="tag">{ state }</span> }
                         if !draft.networks.is_empty() { { network_icons(&draft.networks) } }
                     </p>
-                    <p dir="auto">{ &topic.reason }if let Some(model) = &draft.model { { " · " }<bdi>{ model }</bdi> }</p>
+                    <p dir="auto">{ &topic.reason }if let Some(model) = &draft.model { <span class="planned-writer" title={texts.assistant.assisted(model)}>{ " " }<Glyph icon={Icon::Sparkle} /><bdi>{ model }</bdi></span> }</p>
                 </div>
                 if let Some(first) = support.first() {
                     <details class="sm planned-support">

@@ -55,8 +55,7 @@ pub fn NoDrafts(props: &Props) -> Html {
             },
         ),
         _ if props.has_chat => {
-            let without =
-                html! { <Button id="plan-start" look={Look::Quiet} onclick={plan(0)}>{ t.fill_slots() }</Button> };
+            let without = html! { <Button id="plan-start" onclick={plan(0)}>{ texts.week_chat.without() }</Button> };
             return html! { if props.shortfall.is_none() { <div class="row plan-without">{ without }</div> } };
         }
         Some(Shortfall::NoTopics) => (

@@ -353,6 +353,7 @@ pub fn Review(props: &Props) -> Html {
                     if has_chat {
                         <Chat {request} {brief} answer={answer.clone()} {is_local_only} has_model={has_model == Some(true)} onweek={weeks.setter().to_callback()}
                             onchoosing={show_chat.reform(|()| true)} {onmodel} onclose={show_chat.reform(|()| false)} />
+                        if unwritten > 0 && may_chat { <p class="sm muted">{ texts.week_chat.replaces() }</p> }
                     } else if is_idle && unwritten > 0 && has_model == Some(true) {
                         <Notice actions={html! { <Button id="plan-write" icon={Icon::Sparkle} onclick={write.reform(|_: MouseEvent| ())}>{ t.write_them() }</Button> }}>{ if was_refused { t.refused(unwritten) } else { t.unwritten(unwritten) } }</Notice>
                     }
