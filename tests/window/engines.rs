@@ -21,6 +21,7 @@ const NATIVE: &[&str] = &[
     "system_input::",
     "translations::the_first_start_",
     "website::a_week_",
+    "week_chat::an_answer_",
     "x::",
     // the shell's own work, and the web view's storage
     "kept::",

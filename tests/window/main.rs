@@ -105,6 +105,7 @@ mod versions;
 mod video_editor;
 mod website;
 mod week;
+mod week_chat;
 mod week_plan;
 mod white_label;
 mod wordpress;

@@ -1,53 +1,76 @@
 //! From a website to a scheduled week, as a new user.
-//!
-//! `SENDOFF_JOURNEY_MODEL` names the URL of a real model's server on this computer, and `SENDOFF_JOURNEY_SITE` one of
-//! `bakery`, `physio` and `bikes`. The week is printed.
 
-use std::io::Write as _;
 use std::time::Duration;
 
 use serde_json::{Value, json};
 use testkit::sites::Site;
 use testkit::window::{Input, Window, key};
-use testkit::{BlueskyPerson, scripted, servers, until};
+use testkit::{BlueskyPerson, servers, until};
 
 use crate::desk::{Desk, PATIENCE, add_manual, by_id, go, inspect};
 use crate::onboarding::count_actions;
+use crate::week_chat::{answer, copied, copy_brief};
+use crate::week_plan::{drafts, shows};
 
-/// For a whole week from a real model on a slow computer.
-const REAL_MODEL: Duration = Duration::from_secs(60 * 60);
-const SCRIPTED_MODEL: Duration = Duration::from_secs(90);
+/// For reading a website in a debug build.
+const READING: Duration = Duration::from_secs(90);
 
-/// Lists its models as LM Studio does, and answers with the beginning of the topic that the prompt quotes last.
-fn scripted_writer() -> u16 {
-    scripted::listen(|request, mut stream| {
-        let (kind, body) = if request.path().ends_with("/chat/completions") {
-            let prompt = request.json()["messages"].as_array()?.last()?["content"].as_str()?.to_owned();
-            let topic: Vec<&str> = prompt.rsplit("\"\"\"").nth(1)?.split_whitespace().take(30).collect();
-            let choice = json!({ "delta": { "content": topic.join(" ") }, "finish_reason": "stop" });
-            ("text/event-stream", format!("data: {}\n\ndata: [DONE]\n\n", json!({ "choices": [choice] })))
-        } else {
-            let model = |id| json!({ "id": id, "owned_by": "organization_owner" });
-            let models = [model("text-embedding-nomic-embed-text-v1.5"), model("writer")];
-            ("application/json", json!({ "data": models }).to_string())
-        };
-        write!(stream, "HTTP/1.1 200 OK\r\nconnection: close\r\ncontent-type: {kind}\r\n\r\n{body}").ok()
-    })
-}
+/// Each post's format, headline, text, and the words of the bakery's website that support it.
+const WEEK: [[&str; 4]; 7] = [
+    [
+        "behind_the_scenes",
+        "Meet Mabel",
+        "Our sourdough starter is called Mabel, and she is older than the shop. Come and taste her work.",
+        "The starter is called Mabel, and she is older than the shop.",
+    ],
+    [
+        "offer",
+        "Cakes to order",
+        "A birthday or a wedding coming up? We bake cakes to order, from £38.",
+        "We bake birthday and wedding cakes to order, from £38.",
+    ],
+    [
+        "behind_the_scenes",
+        "Local flour",
+        "Good bread starts in the field. All our wheat grows at Trewen Farm, 12 miles from the shop.",
+        "All our wheat grows at Trewen Farm, 12 miles from the shop.",
+    ],
+    [
+        "answer",
+        "Dogs are welcome",
+        "Can you bring your dog? Yes, dogs are welcome, and there are twelve seats inside.",
+        "There are twelve seats inside, and dogs are welcome.",
+    ],
+    [
+        "person",
+        "Shaped by hand",
+        "Nine of us work here, and we still shape every loaf by hand.",
+        "Today we are a team of nine, and we still shape every loaf by hand.",
+    ],
+    [
+        "tip",
+        "Come early",
+        "A tip for the buns with freshly ground cardamom: come early. They are usually gone by 11am.",
+        "Knotted by hand, with freshly ground cardamom. Usually gone by 11am.",
+    ],
+    [
+        "behind_the_scenes",
+        "No wasted bread",
+        "What happens to unsold bread? Whatever is left at closing time goes to the Saltmouth Community Larder.",
+        "Whatever is left at closing time goes to the Saltmouth Community Larder.",
+    ],
+];
 
-fn real_model_port() -> Option<u16> {
-    let url = std::env::var("SENDOFF_JOURNEY_MODEL").ok()?;
-    let port = url.strip_prefix("http://127.0.0.1:").and_then(|rest| rest.split('/').next()?.parse().ok());
-    Some(port.expect("a URL like http://127.0.0.1:8080/v1"))
-}
-
-fn chosen_site() -> Site {
-    match std::env::var("SENDOFF_JOURNEY_SITE").as_deref().unwrap_or("bakery") {
-        "bakery" => Site::bakery(),
-        "physio" => Site::physio(),
-        "bikes" => Site::bikes(),
-        other => panic!("there is no site named {other}"),
+/// The week, where the posts about sourdough and cakes have the brief's photos of them.
+fn week(brief: &str) -> Vec<Value> {
+    let post = |[format, title, text, support]: [&str; 4]| json!({ "format": format, "title": title, "text": text, "support": [support], "card": { "headline": title } });
+    let mut posts = WEEK.map(post).to_vec();
+    for (post, subject) in posts.iter_mut().zip(["sourdough", "cake"]) {
+        let mut photos = brief.split_once("## Photos").unwrap().1.lines();
+        let photo = photos.find(|line| line.to_lowercase().contains(subject)).unwrap();
+        post["photo"] = json!(photo.trim_start_matches("- ").split(':').next().unwrap().parse::<u32>().unwrap());
     }
+    posts
 }
 
 fn actions(window: &Window) -> u64 {
@@ -59,28 +82,28 @@ fn wait_for_focus(window: &Window, field: &str) {
 }
 
 #[test]
-fn a_week_is_scheduled_from_a_website_in_at_most_fifteen_actions() {
+fn a_week_is_scheduled_from_a_website_in_at_most_twelve_actions() {
     let (Some((pds, _)), Some(desk)) = (servers::servers(), Desk::new()) else { return };
-    let (site, ada, real_model) = (chosen_site(), BlueskyPerson::new(pds, "ada"), real_model_port());
+    let (site, ada) = (Site::bakery(), BlueskyPerson::new(pds, "ada"));
     let window = desk.open_welcome();
     window.resize(1280, 800);
-    // only what loopback needs: a real user's website, network and model are found without these settings
+    // only what loopback needs: a real user's website and network are found without these settings
     let allowed: Vec<String> = pds.exceptions().into_iter().chain([site.exception()]).collect();
     let settings = json!({ "private_servers": allowed, "plc_directory": pds.plc, "bluesky_server": pds.url });
     window.call("change_settings", &json!({ "settings": settings }));
-    window.call("change_assistant", &json!({ "ports": [real_model.unwrap_or_else(scripted_writer)] }));
     let input = Input::of_the_app();
     count_actions(&window);
+    // Ctrl+V is one action, and so is a text that needs Shift
+    window.script("actions.push = (it) => ['Shift', 'Control'].includes(event.key) || [].push.call(actions, it)", &[]);
 
     wait_for_focus(&window, "INPUT#welcome-url");
     input.type_text(&site.url());
     input.press("Return");
-    window.see_within("Here’s what Sendoff found", SCRIPTED_MODEL);
+    window.see_within("Here’s what Sendoff found", READING);
     window.shot("website-proposal");
     by_id(&window, "website-accept").click();
 
-    until("the account is asked for", SCRIPTED_MODEL, || window.look_for("//*[@id='choose-bluesky']")).click();
-    let before_sign_in = actions(&window);
+    until("the account is asked for", READING, || window.look_for("//*[@id='choose-bluesky']")).click();
     for (field, text) in
         [("INPUT#connect-handle", &ada.handle), ("INPUT#connect-password", &ada.app_password("sendoff"))]
     {
@@ -88,38 +111,39 @@ fn a_week_is_scheduled_from_a_website_in_at_most_fifteen_actions() {
         window.type_at_once(&[], text);
         window.press(&[key::ENTER]);
     }
-    let sign_in = actions(&window) - before_sign_in;
 
-    let use_model = until("a model is offered", SCRIPTED_MODEL, || window.look_for("//*[@id='use-running-model']"));
-    window.shot("website-model");
-    use_model.click();
-    let planned = until("the model has written", real_model.map_or(SCRIPTED_MODEL, |_| REAL_MODEL), || {
-        let mut plan = window.call("list_planned_drafts", &json!({}));
-        let run = &plan["runs"][0];
-        assert!(run["stopped"].is_null() || run["stopped"]["model"] == "not_chosen", "{run}");
-        let is_written = run["running"] == false && run["stopped"].is_null();
-        is_written.then(|| plan["drafts"].take())
-    });
-    let planned = planned.as_array().unwrap();
-    for draft in planned {
-        let checks = json!([draft["model"], draft["problems"], draft["warnings"], draft["contradictions"]]);
-        println!("{} {checks}\n{}\n[{}]\n", draft["at"], draft["text"].as_str().unwrap(), draft["image"]["alt"]);
-    }
-    window.find("//*[@id='week-plan'][@data-writing='false']");
-    window.shot("website-week");
+    until("the chat is offered", READING, || window.look_for("//*[@id='plan-photos']"));
+    inspect(&window, "website-chat");
+    let brief = copy_brief(&window);
+    let clipboard = input.copy("UTF8_STRING", answer(&brief, week(&brief)).as_bytes());
+    input.press("ctrl+v");
+    window.see_within("Imported 7 drafts.", READING);
+    drop(clipboard);
+    shows(&window, "#week-plan[data-writing='false'] .planned-post img", 7);
+    inspect(&window, "website-week");
+    let planned = drafts(&window);
     by_id(&window, "plan-schedule-all").click();
     by_id(&window, "plan-outcome");
+    let counted = actions(&window);
+    println!("{counted} actions");
+    assert!(counted <= 12, "{counted} actions");
 
-    let posts: Vec<Value> = planned.iter().map(|it| window.call("get_post", &json!({ "post": it["post"] }))).collect();
-    assert_eq!((posts.len(), &window.call("count_posts", &json!({}))["scheduled"]), (7, &json!(7)));
-    for post in &posts {
-        assert!(post["post"]["draft"]["base"]["parts"][0]["images"][0].is_object(), "{post}");
-    }
-    assert!(planned.iter().any(|draft| draft["model"].is_string()), "the model wrote none of them");
+    assert_eq!(window.call("count_posts", &json!({}))["scheduled"], 7, "{planned:#?}");
+    assert!(planned.iter().all(|draft| draft["image"].is_object() && draft["model"] == "Scripted"), "{planned:#?}");
     assert_eq!(window.call("list_accounts", &json!({}))[0]["waiting"], 7);
-    let counted = actions(&window) - sign_in;
-    println!("{counted} actions, and {sign_in} to sign in");
-    assert!(counted <= 15, "{counted} actions");
+    let first = window.call("get_post", &json!({ "post": planned[0]["post"] }))["post"].take();
+    window.call("publish_now", &json!({ "post": first["id"], "read": first["version"] }));
+    let sent = until("the post is on the PDS", READING, || ada.posts_with("is called Mabel").pop());
+    assert!(sent.to_string().contains("app.bsky.embed.images"), "{sent}");
+
+    // the optional step, for the week after
+    window.command("Plan with an AI chat");
+    window.find("//label[contains(., 'The week after')]").click();
+    by_id(&window, "plan-photos").click();
+    shows(&window, "img.plan-sheet", 1);
+    inspect(&window, "website-photos");
+    by_id(&window, "plan-copy-photos").click();
+    copied("image/png", b"\x89PNG");
 }
 
 #[test]
@@ -144,7 +168,7 @@ fn an_unreadable_website_offers_pasting_and_corrections_are_kept() {
     assert!(by_id(&window, "website-text").read().ends_with("£60."));
     by_id(&window, "website-url").rewrite(&site.url());
     by_id(&window, "website-read").click();
-    window.see_within("From 127.0.0.1", SCRIPTED_MODEL);
+    window.see_within("From 127.0.0.1", READING);
     let [left_out, kept] =
         [1, 2].map(|place| window.find(&format!("//*[@id='website-photos']//li[{place}]//img")).attribute("alt"));
     window.find("//*[@id='website-photos']//button").click();
@@ -156,7 +180,7 @@ fn an_unreadable_website_offers_pasting_and_corrections_are_kept() {
     window.command("Set up from a website");
     assert_eq!(by_id(&window, "website-name").read(), "Ada’s bakery");
     by_id(&window, "website-accept").click();
-    until("the plan opens", SCRIPTED_MODEL, || window.look_for("//*[@id='week-plan']").map(drop));
+    until("the plan opens", READING, || window.look_for("//*[@id='week-plan']").map(drop));
     let persona = window.call("list_personas", &json!({}))[0]["persona"].take();
     assert_eq!(json!([persona["text"]["name"], persona["text"]["accounts"]]), json!(["Ada’s bakery", [account]]));
     assert!(window.call("list_audiences", &json!({})).to_string().contains("Rye starters"));

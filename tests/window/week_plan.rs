@@ -7,18 +7,19 @@ use testkit::{until, until_is};
 
 use crate::assistant::open_bakery;
 use crate::desk::{Desk, PATIENCE, by_id, inspect};
+use crate::week_chat::{answer, menu_posts};
 
-const MENU: &str = "Rye loaf: a dark sourdough with caraway, £4.20.\n\nSpelt rolls: soft and nutty, £1.10 each.\n\n\
+pub const MENU: &str = "Rye loaf: a dark sourdough with caraway, £4.20.\n\nSpelt rolls: soft and nutty, £1.10 each.\n\n\
     Cinnamon bun: rolled by hand with cardamom, £3.20.\n\nApple tart: made with local apples, £3.80.\n\n\
     Cheese scone: with mature cheddar and chives, £2.60.\n\nSeeded baguette: baked twice a day, £2.90.\n\n\
     Lemon cake: with a sharp sugar glaze, £3.40.\n\nPlum crumble: served warm with cream, £4.50.\n\n\
     Olive focaccia: with rosemary and sea salt, £3.90.";
 
-fn drafts(window: &Window) -> Vec<Value> {
+pub fn drafts(window: &Window) -> Vec<Value> {
     window.call("list_planned_drafts", &json!({}))["drafts"].as_array().unwrap().clone()
 }
 
-fn shows(window: &Window, selector: &str, count: usize) {
+pub fn shows(window: &Window, selector: &str, count: usize) {
     let code = "return document.querySelectorAll(arguments[0]).length";
     // a debug build takes a while to draw seven cards
     until_is(selector, &json!(count), 3 * PATIENCE, || window.script(code, &[json!(selector)]));
@@ -39,22 +40,31 @@ fn a_week_is_planned_reviewed_by_keyboard_and_scheduled() {
     window.see("Nothing new to post about");
     inspect(window, "week-plan-empty");
 
-    // without a model there are topics, sources and cards
+    // without a model, the chat is the first way and a model the second
     window.call("save_fact", &json!({ "persona": persona, "title": "Menu", "text": MENU }));
-    window.button("Try again").click();
-    shows(window, ".planned-post img", 7);
+    window.command("Plan my week");
+    shows(window, "#plan-read-brief:enabled", 1);
+    by_id(window, "plan-other-way").click();
     by_id(window, "use-running-model");
+    shows(window, "#download-model", 0);
     inspect(window, "week-plan-without-model");
 
-    // the first post shows while the second is written
-    let first = format!("Have you tried this one? {}", drafts(window)[0]["text"].as_str().unwrap());
-    model.will([Reply::text(&first), Reply::Stalls("Come".to_owned())]);
+    // the model plans as soon as it is chosen, and can be stopped
+    model.set_context(32_000);
+    model.will([Reply::Stalls("{".to_owned())]);
     by_id(window, "use-running-model").click();
-    window.see("Have you tried this one?");
-    window.see("Writing post 2 of 7");
+    window.see("The model is planning your week.");
+    until("the model is asked", PATIENCE, || model.take_requests().pop());
     inspect(window, "week-plan-writing");
     by_id(window, "plan-stop").click();
-    window.see("6 drafts still have their sources’ own words.");
+    shows(window, "#week-plan[data-writing='false']", 1);
+    let brief = window.call("get_week_brief", &json!({}))["text"].take();
+    model.will_say(&[&answer(brief.as_str().unwrap(), menu_posts())]);
+    window.command("Plan my week");
+    until_is("the written drafts", &7, 3 * PATIENCE, || {
+        drafts(window).iter().filter(|it| it["model"].is_string()).count()
+    });
+    shows(window, "#week-plan[data-writing='false'] .planned-post img", 7);
 
     let planned = drafts(window);
     window.find("//article//p").click();

@@ -1,0 +1,163 @@
+//! Planning a week by copy and paste, with the system's clipboard and keys.
+
+use std::process::Command;
+
+use serde_json::{Value, json};
+use testkit::model::ScriptedModel;
+use testkit::window::{Input, Window, key};
+use testkit::{until, until_is};
+
+use crate::assistant::open_bakery;
+use crate::desk::{Desk, PATIENCE, add_manual, by_id, choose_in_menu, inspect};
+use crate::week_plan::{MENU, drafts, shows};
+
+/// What the window has copied, once it has this format and starts with these bytes.
+pub fn copied(format: &str, start: &[u8]) -> Vec<u8> {
+    until("the clipboard has it", PATIENCE, || {
+        let mut xclip = Command::new("xclip");
+        let bytes = xclip.args(["-out", "-selection", "clipboard", "-target", format]).output().unwrap().stdout;
+        bytes.starts_with(start).then_some(bytes)
+    })
+}
+
+pub fn copy_brief(window: &Window) -> String {
+    shows(window, "#plan-read-brief:enabled", 1);
+    by_id(window, "plan-copy-brief").click();
+    window.see("Copied. Paste it into your chat.");
+    String::from_utf8(copied("UTF8_STRING", b"# Brief")).unwrap()
+}
+
+/// A chat's answer to `brief`. It gives each post a slot, and the source that has its first quotation.
+pub fn answer(brief: &str, mut posts: Vec<Value>) -> String {
+    let after = |start: &str| brief.rsplit_once(start).unwrap().1;
+    let slots = after("## Slots").lines().filter_map(|line| line.strip_prefix("- ")?.split_once(" ("));
+    for (post, (slot, _)) in posts.iter_mut().zip(slots) {
+        let quotation = post["support"][0].as_str().unwrap();
+        let before = brief.rsplit_once(quotation).unwrap_or_else(|| panic!("{quotation} isn't in {brief}")).0;
+        let source = (1..50).rev().find(|number| before.contains(&format!("S{number} ("))).unwrap();
+        (post["slot"], post["source"]) = (json!(slot), json!(format!("S{source}")));
+    }
+    let code = after("\"plan\": \"").split('"').next().unwrap();
+    let posts = serde_json::to_string_pretty(&posts).unwrap();
+    format!(
+        "Here’s your week!\n\n```json\n{{\"plan\": \"{code}\", \"writer\": \"Scripted\", \"posts\": {posts}}}\n```\n\nShall I change anything?"
+    )
+}
+
+/// A post about each of the menu's first seven dishes.
+pub fn menu_posts() -> Vec<Value> {
+    let post = |(line, format): (&str, &str)| {
+        let (dish, text) = (line.split(':').next().unwrap(), format!("On the counter: {}", line.replacen(':', ",", 1)));
+        json!({ "format": format, "title": dish, "text": text, "support": [line], "hashtags": ["bakery"], "card": { "headline": dish } })
+    };
+    MENU.split("\n\n").zip(["offer", "tip", "season"].into_iter().cycle()).take(7).map(post).collect()
+}
+
+fn written(window: &Window) -> usize {
+    drafts(window).iter().filter(|draft| draft["model"] == "Scripted").count()
+}
+
+#[test]
+fn an_answer_is_refused_completed_undone_and_pasted_after_a_restart() {
+    let (Some(desk), model) = (Desk::new(), ScriptedModel::start()) else { return };
+    let (window, persona) = open_bakery(&desk, &model);
+    window.call("save_fact", &json!({ "persona": persona, "title": "Menu", "text": MENU }));
+    window.show("#/calendar/plan", "#plan-chat");
+    let input = Input::of_the_app();
+    inspect(&window, "week-chat-empty");
+    by_id(&window, "plan-read-brief").click();
+    window.find("//dialog[@open]//pre[contains(., 'Rye loaf')]");
+    inspect(&window, "week-chat-brief");
+    window.press(&[key::ESCAPE]);
+    let whole = answer(&copy_brief(&window), menu_posts());
+
+    // in the field, which has the focus now
+    let _clipboard = input.copy("UTF8_STRING", b"Sorry, I can't help with that.");
+    input.press("ctrl+v");
+    window.find("//*[@id='plan-chat']//*[@role='alert']");
+    assert_eq!(by_id(&window, "plan-answer").read(), "Sorry, I can't help with that.");
+    inspect(&window, "week-chat-refused");
+    let _clipboard = input.copy("UTF8_STRING", whole.split("Seeded baguette").next().unwrap().as_bytes());
+    input.press("ctrl+v");
+    shows(&window, ".planned-post img", 5);
+    by_id(&window, "plan-follow-up").click();
+    copied("UTF8_STRING", b"Software has checked");
+    inspect(&window, "week-chat-cut-off");
+
+    // one key undoes all of it
+    window.find("//article//p").click();
+    window.press(&["z"]);
+    shows(&window, ".planned-post, #plan-remarks", 0);
+
+    // with a model, the chat is in the menu
+    window.call("choose_model", &json!({ "url": model.url(), "model": "tiny" }));
+    shows(&window, "#plan-chat", 0);
+    choose_in_menu(&window, "plan-more", "Plan with an AI chat");
+    window.find("//label[contains(., 'The week after')]").click();
+    let following = answer(&copy_brief(&window), menu_posts());
+    assert_ne!(following, whole);
+    drop(window);
+
+    let window = &desk.open();
+    window.show("#/calendar/plan", "#plan-start");
+    let _clipboard = input.copy("UTF8_STRING", following.as_bytes());
+    let input = Input::of_the_app();
+    input.press("ctrl+v");
+    until_is("the drafts", &7, 3 * PATIENCE, || written(window));
+    shows(window, "#week-plan[data-writing='false']", 1);
+    input.press("ctrl+v");
+    window.see("These posts are already in your plan.");
+    assert_eq!(drafts(window).len(), 7);
+}
+
+#[test]
+fn an_edit_reaches_each_network_or_names_the_one_that_differs() {
+    let Some(desk) = Desk::new() else { return };
+    let window = &desk.open_past_welcome();
+    window.resize(1280, 800);
+    let accounts = ["linkedin", "instagram", "x"].map(|network| add_manual(window, network, "bakery"));
+    let text = json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": accounts });
+    window.call("save_persona", &json!({ "persona": null, "text": text }));
+    let persona = window.call("list_personas", &json!({}))[0]["persona"]["id"].take();
+    window.call("save_fact", &json!({ "persona": persona, "title": "Menu", "text": MENU }));
+    let mut posts = menu_posts();
+    posts.truncate(2);
+    // too long for X, which gets the short text
+    let more = "Come and smell it for yourself, take a seat by the window, and tell us what you would like us to bake next. \
+        We bake it slowly, and we think that you can taste the difference. Bring a friend, and share it while it is warm.";
+    posts[0]["short"] = posts[0]["text"].clone();
+    posts[0]["text"] = json!(format!("{}\n\n{more}", posts[0]["short"].as_str().unwrap()));
+    let brief = window.call("get_week_brief", &json!({}))["text"].take();
+    window.call("import_week_plan", &json!({ "text": answer(brief.as_str().unwrap(), posts) }));
+    window.show("#/calendar/plan", ".planned-post img");
+    window.find("//article//*[contains(@class, 'planned-support')]/summary").click();
+    window.find("//article//blockquote[contains(., 'a dark sourdough with caraway')]");
+
+    window.find("//article//p").click();
+    window.press(&["e"]);
+    window.find("//*[@id='calendar-panel']//textarea").rewrite("The rye is taking a break.");
+    window.see("X keeps its own text. Edits here don’t reach it.");
+    let has = |network: &str, words: &str| {
+        let is_it =
+            |version: &Value| version["network"] == network && version["text"].as_str().unwrap().starts_with(words);
+        drafts(window)[0]["versions"].as_array().unwrap().iter().any(is_it)
+    };
+    until("Instagram has it", PATIENCE, || has("instagram", "The rye is taking a break.\n\n#bakery").then_some(()));
+    inspect(window, "week-plan-other-words");
+    window.press(&[key::ESCAPE]);
+    window.find("//article[contains(., 'X has a different text.')]");
+    by_id(window, "plan-schedule-all").click();
+    window.find("//*[@id='plan-outcome'][contains(., 'Scheduled 1 post.')][contains(., 'X has a different text.')]");
+    inspect(window, "week-plan-missed");
+    let draft = &drafts(window)[0];
+    let seen = json!({ "drafts": [{ "post": draft["post"], "seen": draft["seen"] }] });
+    let left = window.call("schedule_planned_drafts", &seen)["left"].take();
+    assert!(left[0]["why"]["message"].as_str().unwrap().contains("its text for X"), "{left}");
+
+    window.find("//article//p").click();
+    window.press(&["e"]);
+    by_id(window, "share-text").click();
+    shows(window, "#share-text, .planned-doubts", 0);
+    by_id(window, "plan-schedule-all").click();
+    window.see("Your week is planned");
+}
