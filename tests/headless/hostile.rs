@@ -2,6 +2,7 @@
 //! refuses changes nothing.
 
 mod requests;
+mod week_requests;
 
 use std::collections::BTreeSet;
 use std::fs;

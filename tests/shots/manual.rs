@@ -68,7 +68,12 @@ impl Shots {
                 json!({ "network": network, "handle": "harbourbakery", "url": "", "premium": false, "account": null });
             window.call("add_by_hand", &account);
         }
-        let proposed = window.call("propose_persona", &json!({ "url": site.url() }));
+        let mut proposed = window.call("propose_persona", &json!({ "url": site.url() }));
+        // the posts link to these
+        let facts = proposed.pointer_mut("/proposal/facts").and_then(Value::as_array_mut).into_iter().flatten();
+        for url in facts.filter_map(|fact| fact.get_mut("url")) {
+            *url = json!(url.as_str().unwrap_or_default().replace(&site.url(), "https://harbourbakery.example/"));
+        }
         window.call("accept_persona", &json!({ "proposal": proposed.get("proposal") }));
         // without its code and slots, it is for this workspace and this week
         let is_kept = |line: &&str| !line.contains("\"plan\":") && !line.contains("\"slot\":");

@@ -30,7 +30,7 @@ impl Scene {
         let picture = base64(&picture::png(4, 4, 1));
         let file = "00".repeat(32);
         let room = json!({ "bytes": 9, "duration_ms": 9, "long_side": 9, "pixels": 9, "rate": 9, "slow": 9 });
-        vec![
+        let requests = vec![
             ("list_networks", json!({})),
             ("save_app_keys", json!({ "network": "x", "client_id": "id", "client_secret": "secret", "port": 1_024 })),
             ("list_organisation_apps", json!({})),
@@ -250,26 +250,6 @@ impl Scene {
             ("preview_prompt", json!({ "request": { "text": "T", "source": { "title": "T" }, "max_characters": 9 } })),
             ("watch_model_job", json!({ "job": 1, "after": 0 })),
             ("cancel_model_job", json!({ "job": 1 })),
-            ("plan_week", json!({ "persona": NOBODY, "outline_only": true })),
-            ("accept_planned_post", json!({ "persona": NOBODY, "text": "T", "model": "M", "idea": NOBODY })),
-            (
-                "draft_week",
-                json!({ "persona": NOBODY, "accounts": [NOBODY], "from": "2030-01-07", "write_only": false }),
-            ),
-            ("get_week_brief", json!({ "persona": NOBODY, "accounts": [NOBODY], "from": "2030-01-07", "contact_sheet": true })),
-            ("import_week_plan", json!({ "persona": NOBODY, "text": "T", "accounts": [NOBODY], "model": "M" })),
-            ("cancel_draft_week", json!({ "persona": NOBODY })),
-            ("list_planned_drafts", json!({ "persona": NOBODY })),
-            ("keep_planned_draft", json!({ "post": NOBODY, "kept": true })),
-            (
-                "move_planned_draft",
-                json!({ "post": NOBODY, "when": { "local": "2030-01-07T09:00:00", "zone": "UTC" } }),
-            ),
-            ("replace_planned_draft", json!({ "post": NOBODY, "with": "topic" })),
-            ("discard_planned_drafts", json!({ "posts": [NOBODY] })),
-            ("schedule_planned_drafts", json!({ "drafts": [{ "post": NOBODY, "seen": "0".repeat(64) }] })),
-            ("list_plan_lessons", json!({ "persona": NOBODY })),
-            ("forget_plan_lessons", json!({ "persona": NOBODY, "lesson": "emoji" })),
             ("ask_assistant", json!({ "question": "T", "persona": NOBODY, "job": 1 })),
             ("get_assistant_chat", json!({})),
             ("clear_assistant_chat", json!({})),
@@ -591,7 +571,8 @@ impl Scene {
                 json!({ "job": NOBODY, "decision": { "decision": "it_is_there", "url": "https://127.0.0.1:9" } }),
             ),
             ("set_publishing", json!({ "paused": false })),
-        ]
+        ];
+        [requests, super::week_requests::all()].concat()
     }
 }
 

@@ -32,6 +32,8 @@ const READS_GERMAN: &[&str] = &[
     "crates/net/networks/src/language.rs",
     "crates/lib/tabular/src/dates.rs",
     "crates/lib/trends/src/assess.rs",
+    "crates/lib/website/src/name.rs",
+    "crates/lib/website/src/text/quotes.rs",
     "ui/state/src/fuzzy.rs",
 ];
 /// Lines that keep the two-language functions of version 0.2.0 working, by file and beginning. Their texts are in `locales/`.
