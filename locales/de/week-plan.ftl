@@ -119,3 +119,36 @@ missed =
         [one] { $networks } hat einen anderen Text. Bearbeiten Sie auch ihn, oder behalten Sie den Entwurf so.
        *[other] { $networks } haben andere Texte. Bearbeiten Sie auch diese, oder behalten Sie den Entwurf so.
     }
+chat-title = Mit einem KI-Chat planen
+chat-week = Zu planende Woche
+chat-this-week = Nächste 7 Tage
+chat-following-week = Die Woche danach
+chat-copy-step = Briefing in einen Chat einfügen
+chat-copy-hint = Es enthält Ihre Fakten, Ihren Ton und die freien Plätze. Fügen Sie es in ChatGPT, Claude, Gemini oder einen anderen Chat ein. Sie brauchen keinen Schlüssel.
+chat-copy-brief = Briefing kopieren
+chat-read-brief = Erst lesen
+chat-brief = Das Briefing
+chat-brief-copied = Kopiert. Fügen Sie es in Ihren Chat ein.
+chat-brief-failed = Das Briefing ließ sich nicht kopieren. Markieren und kopieren Sie den Text selbst.
+chat-add-photos = Fotos (optional)
+chat-photos = Ihre Fotos mit Nummern
+chat-photos-hint = Fügen Sie dieses Bild in dieselbe Nachricht wie das Briefing ein. Dann sieht der Chat Ihre Fotos und wählt sie besser aus.
+chat-copy-photos = Bild kopieren
+chat-photos-copied = Bild kopiert. Fügen Sie es in Ihren Chat ein.
+chat-photos-failed = Das Bild ließ sich nicht kopieren. Das Briefing funktioniert auch ohne.
+chat-paste-step = Antwort hier einfügen
+chat-paste-hint = Kopieren Sie die ganze Antwort. Sendoff prüft jeden Beitrag und ergänzt das Bild.
+chat-import = Importieren
+chat-importing = Beiträge werden geprüft und bebildert …
+chat-added =
+    { $count ->
+        [one] { $count } Entwurf importiert.
+       *[other] { $count } Entwürfe importiert.
+    }
+chat-unchanged = Diese Beiträge sind schon in Ihrem Plan.
+chat-follow-up = Einige Beiträge fehlen oder brauchen eine Korrektur. Senden Sie die Nachfrage an denselben Chat, und fügen Sie auch diese Antwort ein.
+chat-copy-follow-up = Nachfrage kopieren
+chat-other-way = API-Schlüssel oder ein Modell auf diesem Computer verwenden
+chat-local-only = Diese Persona erlaubt nur Modelle auf diesem Computer. Für eine gute Woche braucht es ein großes.
+chat-without = Ohne Chat planen
+chat-replaces = Die Entwürfe unten übernehmen den Wortlaut Ihrer Quellen. Die Antwort ersetzt alle, die Sie nicht behalten oder bearbeiten.

@@ -135,3 +135,37 @@ missed =
         [one] { $networks } has a different text. Edit it too, or keep the draft as it is.
        *[other] { $networks } have different texts. Edit them too, or keep the draft as it is.
     }
+chat-title = Plan with an AI chat
+chat-week = Week to plan
+chat-this-week = Next 7 days
+chat-following-week = The week after
+chat-copy-step = Give the brief to any chat
+chat-copy-hint = It has your facts, voice and free slots. Paste it into ChatGPT, Claude, Gemini or another chat. You need no key.
+chat-copy-brief = Copy the brief
+chat-read-brief = Read it first
+chat-brief = The brief
+chat-brief-copied = Copied. Paste it into your chat.
+chat-brief-failed = Couldn’t copy the brief. Select its text and copy that.
+chat-add-photos = Photos (optional)
+chat-photos = Your photos, numbered
+chat-photos-hint = Paste this image into the same message as the brief. The chat then sees your photos and chooses them better.
+chat-copy-photos = Copy image
+chat-photos-copied = Image copied. Paste it into your chat.
+chat-photos-failed = Couldn’t copy the image. The brief works without it.
+chat-paste-step = Paste its answer here
+chat-paste-hint = Copy the whole answer. Sendoff checks each post and adds its picture.
+chat-import = Import
+chat-importing = Checking the posts and adding pictures…
+# $count (Number)
+chat-added =
+    { $count ->
+        [one] Imported { $count } draft.
+       *[other] Imported { $count } drafts.
+    }
+chat-unchanged = These posts are already in your plan.
+chat-follow-up = Some posts are missing or need a correction. Send the follow-up to the same chat, and paste its answer too.
+chat-copy-follow-up = Copy follow-up
+chat-other-way = Use an API key or a model on this computer
+chat-local-only = This persona allows only models on this computer. It takes a large one to plan a good week.
+chat-without = Plan without a chat
+chat-replaces = The drafts below are in your sources’ own words. The answer replaces those that you don’t keep or edit.

@@ -119,3 +119,36 @@ missed =
         [one] { $networks } tiene otro texto. Edítalo también o conserva el borrador tal como está.
        *[other] { $networks } tienen otros textos. Edítalos también o conserva el borrador tal como está.
     }
+chat-title = Planificar con un chat de IA
+chat-week = Semana que planificar
+chat-this-week = Próximos 7 días
+chat-following-week = La semana siguiente
+chat-copy-step = Pasa el briefing a cualquier chat
+chat-copy-hint = Contiene tus datos, tu voz y los horarios libres. Pégalo en ChatGPT, Claude, Gemini u otro chat. No necesitas ninguna clave.
+chat-copy-brief = Copiar el briefing
+chat-read-brief = Leerlo antes
+chat-brief = El briefing
+chat-brief-copied = Copiado. Pégalo en tu chat.
+chat-brief-failed = No se pudo copiar el briefing. Selecciona su texto y cópialo.
+chat-add-photos = Fotos (opcional)
+chat-photos = Tus fotos, numeradas
+chat-photos-hint = Pega esta imagen en el mismo mensaje que el briefing. Así el chat ve tus fotos y las elige mejor.
+chat-copy-photos = Copiar imagen
+chat-photos-copied = Imagen copiada. Pégala en tu chat.
+chat-photos-failed = No se pudo copiar la imagen. El briefing funciona sin ella.
+chat-paste-step = Pega aquí su respuesta
+chat-paste-hint = Copia la respuesta entera. Sendoff revisa cada publicación y le añade su imagen.
+chat-import = Importar
+chat-importing = Revisando las publicaciones y añadiendo imágenes…
+chat-added =
+    { $count ->
+        [one] Se importó { $count } borrador.
+       *[other] Se importaron { $count } borradores.
+    }
+chat-unchanged = Estas publicaciones ya están en tu plan.
+chat-follow-up = Faltan publicaciones o hay que corregirlas. Envía el mensaje de seguimiento al mismo chat y pega también su respuesta.
+chat-copy-follow-up = Copiar seguimiento
+chat-other-way = Usar una clave de API o un modelo de este equipo
+chat-local-only = Esta identidad solo permite modelos de este equipo. Para planificar una buena semana hace falta uno grande.
+chat-without = Planificar sin chat
+chat-replaces = Los borradores de abajo usan las palabras de tus fuentes. La respuesta sustituye los que no conserves ni edites.

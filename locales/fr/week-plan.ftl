@@ -119,3 +119,36 @@ missed =
         [one] { $networks } a un texte différent. Modifiez-le aussi, ou gardez le brouillon tel quel.
        *[other] { $networks } ont des textes différents. Modifiez-les aussi, ou gardez le brouillon tel quel.
     }
+chat-title = Planifier avec un chat IA
+chat-week = Semaine à planifier
+chat-this-week = 7 prochains jours
+chat-following-week = La semaine suivante
+chat-copy-step = Donnez le brief à n’importe quel chat
+chat-copy-hint = Il contient vos faits, votre ton et les créneaux libres. Collez-le dans ChatGPT, Claude, Gemini ou un autre chat. Aucune clé n’est nécessaire.
+chat-copy-brief = Copier le brief
+chat-read-brief = Le lire d’abord
+chat-brief = Le brief
+chat-brief-copied = Copié. Collez-le dans votre chat.
+chat-brief-failed = Impossible de copier le brief. Sélectionnez son texte et copiez-le.
+chat-add-photos = Photos (facultatif)
+chat-photos = Vos photos, numérotées
+chat-photos-hint = Collez cette image dans le même message que le brief. Le chat voit alors vos photos et les choisit mieux.
+chat-copy-photos = Copier l’image
+chat-photos-copied = Image copiée. Collez-la dans votre chat.
+chat-photos-failed = Impossible de copier l’image. Le brief fonctionne sans elle.
+chat-paste-step = Collez sa réponse ici
+chat-paste-hint = Copiez toute la réponse. Sendoff vérifie chaque post et ajoute son image.
+chat-import = Importer
+chat-importing = Vérification des posts et ajout des images…
+chat-added =
+    { $count ->
+        [one] { $count } brouillon importé.
+       *[other] { $count } brouillons importés.
+    }
+chat-unchanged = Ces posts sont déjà dans votre plan.
+chat-follow-up = Des posts manquent ou sont à corriger. Envoyez la relance au même chat, puis collez aussi sa réponse.
+chat-copy-follow-up = Copier la relance
+chat-other-way = Utiliser une clé API ou un modèle sur cet ordinateur
+chat-local-only = Ce persona n’autorise que les modèles de cet ordinateur. Il en faut un grand pour bien planifier une semaine.
+chat-without = Planifier sans chat
+chat-replaces = Les brouillons ci-dessous reprennent les mots de vos sources. La réponse remplace ceux que vous n’avez ni gardés ni modifiés.

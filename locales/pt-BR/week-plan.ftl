@@ -119,3 +119,36 @@ missed =
         [one] { $networks } tem outro texto. Edite-o também ou mantenha o rascunho como está.
        *[other] { $networks } têm outros textos. Edite-os também ou mantenha o rascunho como está.
     }
+chat-title = Planejar com um chat de IA
+chat-week = Semana a planejar
+chat-this-week = Próximos 7 dias
+chat-following-week = A semana seguinte
+chat-copy-step = Envie o briefing a qualquer chat
+chat-copy-hint = Ele tem seus fatos, sua voz e os horários livres. Cole no ChatGPT, Claude, Gemini ou em outro chat. Não precisa de chave.
+chat-copy-brief = Copiar o briefing
+chat-read-brief = Ler antes
+chat-brief = O briefing
+chat-brief-copied = Copiado. Cole no seu chat.
+chat-brief-failed = Não foi possível copiar o briefing. Selecione o texto e copie.
+chat-add-photos = Fotos (opcional)
+chat-photos = Suas fotos, numeradas
+chat-photos-hint = Cole esta imagem na mesma mensagem do briefing. Assim o chat vê suas fotos e escolhe melhor.
+chat-copy-photos = Copiar imagem
+chat-photos-copied = Imagem copiada. Cole no seu chat.
+chat-photos-failed = Não foi possível copiar a imagem. O briefing funciona sem ela.
+chat-paste-step = Cole a resposta aqui
+chat-paste-hint = Copie a resposta inteira. O Sendoff verifica cada post e adiciona a imagem.
+chat-import = Importar
+chat-importing = Verificando os posts e adicionando imagens…
+chat-added =
+    { $count ->
+        [one] { $count } rascunho importado.
+       *[other] { $count } rascunhos importados.
+    }
+chat-unchanged = Esses posts já estão no seu plano.
+chat-follow-up = Alguns posts estão faltando ou precisam de correção. Envie a mensagem de acompanhamento ao mesmo chat e cole a resposta também.
+chat-copy-follow-up = Copiar acompanhamento
+chat-other-way = Usar uma chave de API ou um modelo deste computador
+chat-local-only = Esta persona só permite modelos deste computador. Para planejar uma boa semana, é preciso um modelo grande.
+chat-without = Planejar sem chat
+chat-replaces = Os rascunhos abaixo usam as palavras das suas fontes. A resposta substitui os que você não mantiver nem editar.

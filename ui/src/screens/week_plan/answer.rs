@@ -46,9 +46,9 @@ pub fn use_answer(persona: PersonaId, takes_pastes: bool, ondone: Callback<bool>
                 ondone.emit(result.is_ok());
                 let done = result?;
                 match done.added.len() {
-                    0 if done.unchanged > 0 => toaster.say(texts.week_chat.unchanged()),
+                    0 if done.unchanged > 0 => toaster.say(texts.week_plan.chat_unchanged()),
                     0 => {}
-                    added => toaster.done_in_steps(texts.week_chat.added(added), &done.undo),
+                    added => toaster.done_in_steps(texts.week_plan.chat_added(added), &done.undo),
                 }
                 text.set(String::new());
                 imported.set(Some(done));
@@ -91,20 +91,20 @@ pub fn refusal(error: &ApiError, texts: &'static Texts) -> String {
 
 /// Nothing, if all went well.
 pub fn remarks(done: &WeekImported, toaster: &Toaster) -> Html {
-    let t = toaster.texts.week_chat;
+    let t = toaster.texts.week_plan;
     if done.notes.is_empty() && done.follow_up.is_none() {
         return Html::default();
     }
     let actions = html! {
         if let Some(message) = &done.follow_up {
-            <Button id="plan-follow-up" icon={Icon::Copy} title={message.clone()} onclick={toaster.copies(message)}>{ t.copy_follow_up() }</Button>
+            <Button id="plan-follow-up" icon={Icon::Copy} title={message.clone()} onclick={toaster.copies(message)}>{ t.chat_copy_follow_up() }</Button>
         }
     };
     html! {
         <div id="plan-remarks">
             <Notice tone={NoticeTone::Warn} {actions}>
                 { for done.notes.iter().map(|note| html! { <p dir="auto">{ note }</p> }) }
-                if done.follow_up.is_some() && (done.notes.is_empty() || !done.doubtful.is_empty()) { <p>{ t.follow_up() }</p> }
+                if done.follow_up.is_some() && (done.notes.is_empty() || !done.doubtful.is_empty()) { <p>{ t.chat_follow_up() }</p> }
             </Notice>
         </div>
     }

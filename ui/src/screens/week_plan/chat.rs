@@ -58,7 +58,7 @@ pub struct Props {
 #[component]
 pub fn Chat(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
-    let (t, answer) = (texts.week_chat, &props.answer);
+    let (t, answer) = (texts.week_plan, &props.answer);
     let (shown, copied) = (use_state_eq(|| None::<Shown>), use_state_eq(|| None::<GetWeekBrief>));
     // the choice of a model stays until it has reported one
     let (offers_model, is_unfolded) = (*use_state(|| !props.has_model), use_state_eq(|| false));
@@ -77,9 +77,9 @@ pub fn Chat(props: &Props) -> Html {
             spawn_local(async move {
                 if platform::copy(&brief.text).await.is_err() {
                     shown.set(Some(Shown::Brief));
-                    return toaster.complain(t.brief_failed());
+                    return toaster.complain(t.chat_brief_failed());
                 }
-                toaster.say(t.brief_copied());
+                toaster.say(t.chat_brief_copied());
                 copied.set(Some(request));
                 shown.set(None);
                 platform::after_dialog(|| platform::focus_id(FIELD));
@@ -88,7 +88,7 @@ pub fn Chat(props: &Props) -> Html {
     };
     let show = shown.setter().to_callback();
     let (is_copied, is_refused) = (copied.as_ref() == Some(&props.request), props.brief.error.is_some());
-    let weeks = vec![("0".into(), t.this_week().into()), ("1".into(), t.following_week().into())];
+    let weeks = vec![("0".into(), t.chat_this_week().into()), ("1".into(), t.chat_following_week().into())];
     let week = if props.request.from.is_some() { "1" } else { "0" };
     let import = {
         let text = answer.text.clone();
@@ -97,56 +97,57 @@ pub fn Chat(props: &Props) -> Html {
     let steps = html! {
         <ol class="plan-steps">
             <li class="stack">
-                <p class="label">{ t.copy_step() }</p>
-                <p class="hint">{ t.copy_hint() }</p>
+                <p class="label">{ t.chat_copy_step() }</p>
+                <p class="hint">{ t.chat_copy_hint() }</p>
                 if let Some(error) = &props.brief.error { <Notice tone={NoticeTone::Warn}>{ refusal(error, texts) }</Notice> }
                 <div class="row wrap">
                     <Button id={COPY} look={if is_copied { Look::Plain } else { Look::Go }} icon={if is_copied { Icon::Check } else { Icon::Copy }}
-                        disabled={is_refused} busy={brief.is_none() && !is_refused} onclick={copy.clone()}>{ t.copy_brief() }</Button>
-                    <Button id="plan-read-brief" look={Look::Quiet} disabled={brief.is_none()} onclick={show.reform(|_: MouseEvent| Some(Shown::Brief))}>{ t.read_brief() }</Button>
+                        disabled={is_refused} busy={brief.is_none() && !is_refused} onclick={copy.clone()}>{ t.chat_copy_brief() }</Button>
+                    <Button id="plan-read-brief" look={Look::Quiet} disabled={brief.is_none()} onclick={show.reform(|_: MouseEvent| Some(Shown::Brief))}>{ t.chat_read_brief() }</Button>
                     if brief.as_ref().is_some_and(|brief| !brief.photos.is_empty()) {
-                        <Button id="plan-photos" look={Look::Quiet} onclick={show.reform(|_: MouseEvent| Some(Shown::Photos))}>{ t.add_photos() }</Button>
+                        <Button id="plan-photos" look={Look::Quiet} onclick={show.reform(|_: MouseEvent| Some(Shown::Photos))}>{ t.chat_add_photos() }</Button>
                     }
                 </div>
             </li>
             <li class="stack">
-                <label class="label" for={FIELD}>{ t.paste_step() }</label>
-                <TextArea id={FIELD} rows=3 label={t.paste_step()} placeholder={t.paste_hint()} value={(*answer.text).clone()}
+                <label class="label" for={FIELD}>{ t.chat_paste_step() }</label>
+                <TextArea id={FIELD} rows=3 label={t.chat_paste_step()} placeholder={t.chat_paste_hint()} value={(*answer.text).clone()}
                     wrong={answer.error.is_some()} oninput={answer.text.setter().to_callback()} />
                 if let Some(error) = &answer.error { <Notice tone={NoticeTone::Bad}>{ refusal(error, texts) }</Notice> }
                 if !answer.text.trim().is_empty() && !answer.is_busy {
-                    <div class="row"><Button id="plan-import" onclick={import}>{ t.import() }</Button></div>
+                    <div class="row"><Button id="plan-import" onclick={import}>{ t.chat_import() }</Button></div>
                 }
             </li>
         </ol>
     };
     let unfold = is_unfolded.setter().to_callback().reform(|_: Event| true);
     let setup = html! { <ModelSetup for_week=true local_only={props.is_local_only} onready={props.onmodel.clone()} /> };
-    let title = if props.is_local_only { texts.model_setup.title() } else { t.title() };
-    let copy_brief = html! { <Button look={Look::Go} icon={Icon::Copy} onclick={copy}>{ t.copy_brief() }</Button> };
+    let title = if props.is_local_only { texts.model_setup.title() } else { t.chat_title() };
+    let copy_brief =
+        html! { <Button look={Look::Go} icon={Icon::Copy} onclick={copy}>{ t.chat_copy_brief() }</Button> };
     html! {
         <section id="plan-chat" class="card stack plan-chat" aria-label={title} data-own-keys="">
             <div class="row wrap">
                 <Glyph icon={Icon::Sparkle} />
                 <h2 class="grow">{ title }</h2>
                 if !props.is_local_only {
-                    <Segmented label={t.week()} options={weeks} value={week} onchange={props.onweek.reform(|week: AttrValue| i32::from(week == "1"))} />
+                    <Segmented label={t.chat_week()} options={weeks} value={week} onchange={props.onweek.reform(|week: AttrValue| i32::from(week == "1"))} />
                 }
                 <IconButton id="plan-chat-close" icon={Icon::Cross} label={texts.frame.close()} onclick={props.onclose.reform(|_: MouseEvent| ())} />
             </div>
             if props.is_local_only {
-                <p class="hint">{ t.local_only() }</p>
+                <p class="hint">{ t.chat_local_only() }</p>
                 if offers_model { { setup } }
             } else {
                 { steps }
                 if offers_model {
                     <details class="plan-other-way" ontoggle={unfold}>
-                        <summary id="plan-other-way" class="sm">{ t.other_way() }</summary>
+                        <summary id="plan-other-way" class="sm">{ t.chat_other_way() }</summary>
                         if *is_unfolded { { setup } }
                     </details>
                 }
             }
-            <Dialog open={*shown == Some(Shown::Brief)} title={t.brief()} wide=true reading=true onclose={show.reform(|()| None)} footer={copy_brief}>
+            <Dialog open={*shown == Some(Shown::Brief)} title={t.chat_brief()} wide=true reading=true onclose={show.reform(|()| None)} footer={copy_brief}>
                 <pre class="assistant-prompt" dir="auto">{ brief.as_ref().map(|brief| brief.text.as_str()).unwrap_or_default() }</pre>
             </Dialog>
             if *shown == Some(Shown::Photos) { <Photos request={props.request.clone()} onclose={show.reform(|()| None)} /> }
@@ -164,7 +165,7 @@ struct PhotosProps {
 #[component]
 fn Photos(props: &PhotosProps) -> Html {
     let (texts, _, toaster) = use_frame();
-    let (t, node) = (texts.week_chat, use_node_ref());
+    let (t, node) = (texts.week_plan, use_node_ref());
     let mut request = props.request.clone();
     request.contact_sheet = true;
     let brief = use_query(request);
@@ -175,21 +176,21 @@ fn Photos(props: &PhotosProps) -> Html {
             let (toaster, onclose) = (toaster.clone(), onclose.clone());
             spawn_local(async move {
                 if copy_image(&image).await.is_err() {
-                    return toaster.complain(t.photos_failed());
+                    return toaster.complain(t.chat_photos_failed());
                 }
-                toaster.say(t.photos_copied());
+                toaster.say(t.chat_photos_copied());
                 onclose.emit(());
             });
         }
     };
     let is_there = brief.data.as_ref().is_some_and(|brief| brief.contact_sheet.is_some());
-    let footer = html! { <Button id="plan-copy-photos" look={Look::Go} icon={Icon::Copy} disabled={!is_there} {onclick}>{ t.copy_photos() }</Button> };
+    let footer = html! { <Button id="plan-copy-photos" look={Look::Go} icon={Icon::Copy} disabled={!is_there} {onclick}>{ t.chat_copy_photos() }</Button> };
     let sheet = view(&brief, html! { <Skeleton rows=6 /> }, |brief| {
-        html! { if let Some(src) = brief.contact_sheet.clone() { <img ref={node.clone()} class="plan-sheet" {src} alt={t.photos()} /> } }
+        html! { if let Some(src) = brief.contact_sheet.clone() { <img ref={node.clone()} class="plan-sheet" {src} alt={t.chat_photos()} /> } }
     });
     html! {
-        <Dialog open=true title={t.photos()} wide=true reading=true onclose={props.onclose.clone()} {footer}>
-            <div class="stack"><p class="hint">{ t.photos_hint() }</p>{ sheet }</div>
+        <Dialog open=true title={t.chat_photos()} wide=true reading=true onclose={props.onclose.clone()} {footer}>
+            <div class="stack"><p class="hint">{ t.chat_photos_hint() }</p>{ sheet }</div>
         </Dialog>
     }
 }

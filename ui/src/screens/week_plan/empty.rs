@@ -55,7 +55,8 @@ pub fn NoDrafts(props: &Props) -> Html {
             },
         ),
         _ if props.has_chat => {
-            let without = html! { <Button id="plan-start" onclick={plan(0)}>{ texts.week_chat.without() }</Button> };
+            let without =
+                html! { <Button id="plan-start" onclick={plan(0)}>{ texts.week_plan.chat_without() }</Button> };
             return html! { if props.shortfall.is_none() { <div class="row plan-without">{ without }</div> } };
         }
         Some(Shortfall::NoTopics) => (

@@ -283,7 +283,7 @@ pub fn Review(props: &Props) -> Html {
         move || toaster.run(DiscardPlannedDrafts { posts: posts.clone() }, said.clone())
     };
     let more = [
-        may_chat.then(|| MenuItem::emitting(texts.week_chat.title(), open_chat).icon(Icon::Comment)),
+        may_chat.then(|| MenuItem::emitting(texts.week_plan.chat_title(), open_chat).icon(Icon::Comment)),
         Some(MenuItem::emitting(t.fill_slots(), plan.reform(|()| 0)).icon(Icon::Queue)),
         Some(MenuItem::emitting(t.plan_following(), plan.reform(|()| 1)).icon(Icon::Calendar)),
         current.map(|_| MenuItem::new(t.discard_all(), discard_all).icon(Icon::Trash).danger()),
@@ -327,7 +327,7 @@ pub fn Review(props: &Props) -> Html {
     let is_idle = !is_writing && !drafts.is_empty() && may_edit;
     let was_refused = run.is_some_and(|run| run.stopped.is_none() && run.done > 0);
     let waiting = match has_model {
-        _ if answer.is_busy => texts.week_chat.importing(),
+        _ if answer.is_busy => texts.week_plan.chat_importing(),
         Some(true) if is_running => t.planning(),
         _ => t.choosing(),
     };
@@ -353,7 +353,7 @@ pub fn Review(props: &Props) -> Html {
                     if has_chat {
                         <Chat {request} {brief} answer={answer.clone()} {is_local_only} has_model={has_model == Some(true)} onweek={weeks.setter().to_callback()}
                             onchoosing={show_chat.reform(|()| true)} {onmodel} onclose={show_chat.reform(|()| false)} />
-                        if unwritten > 0 && may_chat { <p class="sm muted">{ texts.week_chat.replaces() }</p> }
+                        if unwritten > 0 && may_chat { <p class="sm muted">{ texts.week_plan.chat_replaces() }</p> }
                     } else if is_idle && unwritten > 0 && has_model == Some(true) {
                         <Notice actions={html! { <Button id="plan-write" icon={Icon::Sparkle} onclick={write.reform(|_: MouseEvent| ())}>{ t.write_them() }</Button> }}>{ if was_refused { t.refused(unwritten) } else { t.unwritten(unwritten) } }</Notice>
                     }

@@ -119,7 +119,6 @@ locale::texts! {
     voice,
     website,
     website_problems,
-    week_chat,
     week_plan,
     welcome,
     white_label,

@@ -22,7 +22,7 @@ pub const OPEN: Shortcut = Shortcut::new(Route::WeekPlan, "Enter", |t| t.ideas.o
 pub const REWRITE: Shortcut = Shortcut::new(Route::WeekPlan, "r", |t| t.week_plan.rewrite());
 pub const ANOTHER: Shortcut = Shortcut::new(Route::WeekPlan, "n", |t| t.week_plan.another());
 pub const DISCARD: Shortcut = Shortcut::new(Route::WeekPlan, "Delete", |t| t.week_plan.discard());
-pub const CHAT: Shortcut = Shortcut::new(Route::WeekPlan, "p", |t| t.week_chat.title());
+pub const CHAT: Shortcut = Shortcut::new(Route::WeekPlan, "p", |t| t.week_plan.chat_title());
 pub const STOP: Shortcut = Shortcut::new(Route::WeekPlan, "Escape", |t| t.week_plan.stop());
 pub const SCHEDULE_ALL: Shortcut = Shortcut::new(Route::WeekPlan, "Enter", |t| t.week_plan.schedule_all()).with_main();
 
