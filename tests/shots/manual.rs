@@ -80,7 +80,7 @@ impl Shots {
         window
             .call("import_week_plan", &json!({ "text": WEEK.lines().filter(is_kept).collect::<Vec<_>>().join("\n") }));
         // all seven days fit into this size
-        window.resize(1760, 1100);
+        window.resize(1600, 1000);
         window.show("#/calendar/plan", ".planned-post img");
         self.take("week-plan");
         window.resize(width, height);

@@ -48,7 +48,7 @@ fn ada_writes_one_post_with_a_version_for_instagram() {
     window.find(&account_tab("Instagram")).click();
     has_shape(".pv-instagram .pv-images", 4.0 / 3.0);
     window.field("Text of part 1").click();
-    window.type_keys(" #rye");
+    window.type_keys(" buns");
     window.find(&format!("{}[contains(., '8 / 2,200')][contains(., 'custom text')]", account_tab("Instagram")));
     window.see("3 / 280");
     inspect(&window, "compose-version");
@@ -66,7 +66,7 @@ fn ada_writes_one_post_with_a_version_for_instagram() {
         let (own, shared) = (&draft["targets"][1]["variant"]["parts"][0], &draft["base"]["parts"][0]["images"]);
         (shared[0]["media"] != loaf && own["images"] == *shared).then(|| own.clone())
     });
-    assert_eq!(own["text"], "Rye #rye");
+    assert_eq!(own["text"], "Rye buns");
 
     window.find(&account_tab("LinkedIn")).click();
     by_id(&window, "remove-account").click();

@@ -207,7 +207,10 @@ fn a_local_model_plans_only_if_the_brief_fits_and_it_has_not_failed() {
         scene.model.take_requests();
         scene.model.will_say(&[answer]);
         let added = plan(&scene.laptop)["added"].take();
-        scene.ask("discard_planned_drafts", json!({ "posts": added }));
+        // the rules run out of topics
+        if added != json!([]) {
+            scene.ask("discard_planned_drafts", json!({ "posts": added }));
+        }
         scene
             .model
             .take_requests()

@@ -87,8 +87,8 @@ fn no_reading_command_shows_another_personas_part_of_the_sample() {
     let mut same = Vec::new();
     let following = TABLE.iter().filter(|row| matches!(row.access, Access::Reads(_)) && follows_persona(row.name));
     for name in following.map(|row| row.name).filter(|name| !NOT_RUN.contains(name)) {
-        // lessons exist only for one persona at a time
-        let baseline = if name == "list_plan_lessons" { &shop["id"] } else { &Value::Null };
+        // lessons and briefs exist only for one persona at a time
+        let baseline = if ["list_plan_lessons", "get_week_brief"].contains(&name) { &shop["id"] } else { &Value::Null };
         let (all, mut differs) = (read(baseline, name), false);
         for (own, other) in [(shop, founder), (founder, shop)] {
             let reply = read(&own["id"], name);

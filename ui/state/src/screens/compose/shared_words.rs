@@ -125,7 +125,7 @@ fn merged(old: &str, own: &str, new: &str) -> String {
     let (leading, trailing) = own.split_at(own.iter().position(|one| !is_extra(one)).unwrap_or(0));
     let all = leading.iter().copied().chain(shared).chain(trailing.iter().copied().filter(is_extra));
     for (place, (space, word)) in all.enumerate() {
-        let first = own.first().filter(|_| place == 0 && find(&own, word).is_some());
+        let first = own.first().filter(|_| place == 0 && !space.contains('\n') && find(&own, word).is_some());
         let space = first.map_or(space, |(space, _)| space);
         text.push_str(if space.is_empty() && !text.is_empty() { "\n\n" } else { space });
         text.push_str(word);
