@@ -79,7 +79,7 @@ impl Shots {
         let is_kept = |line: &&str| !line.contains("\"plan\":") && !line.contains("\"slot\":");
         window
             .call("import_week_plan", &json!({ "text": WEEK.lines().filter(is_kept).collect::<Vec<_>>().join("\n") }));
-        // all seven days fit into this size
+        // the largest size that the virtual screen holds
         window.resize(1600, 1000);
         window.show("#/calendar/plan", ".planned-post img");
         self.take("week-plan");
