@@ -1,7 +1,6 @@
 //! `get_week_brief`: gathers what a writer is told.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use assistant::week::{Photo, Slot, Source, Week};
 use assistant::week_plan::Candidate;
@@ -49,9 +48,12 @@ async fn get_week_brief(call: &Call, command: GetWeekBrief) -> Result<WeekBrief,
     let candidates = planner.candidates(planner.first_day()).await?;
     let mut places = planner.places(&days, &candidates, Entry::is_untouched).await?;
     places.truncate(SLOTS_MAX);
-    let (week, t) = (Arc::new(planner.week(&places, candidates).await?.for_writer()), engine.texts().week_plan);
-    if places.is_empty() || week.sources.is_empty() {
-        return Err(bad_request(if places.is_empty() { t.brief_no_slots() } else { t.brief_no_facts() }));
+    if places.is_empty() {
+        return Err(bad_request(engine.texts().week_plan.brief_no_slots()));
+    }
+    let week = planner.week(&places, candidates).await?.for_writer();
+    if week.sources.is_empty() {
+        return Err(bad_request(engine.texts().week_plan.brief_no_facts()));
     }
     let mut brief = WeekBrief::default();
     brief.slots = places.into_iter().map(|place| place.slot.when).collect();

@@ -98,6 +98,9 @@ impl Planner {
         week: Week,
         places: &[Place],
     ) -> Result<Option<(Arc<Week>, Vec<Placed>)>, ApiError> {
+        if week.sources.is_empty() {
+            return Ok(None);
+        }
         let (engine, week) = (&*self.call.engine, Arc::new(week));
         let shared = Arc::clone(&week);
         let mut brief = Message::new(Role::User, blocking(move || shared.brief()).await?);
@@ -108,7 +111,7 @@ impl Planner {
         if context.is_some_and(|context| context < needed) && model.endpoint.load(&model.name, model.timeout).await {
             context = model.endpoint.context_tokens(&model.name).await.map(u64::from);
         }
-        if week.sources.is_empty() || context.is_some_and(|context| context < needed) {
+        if context.is_some_and(|context| context < needed) {
             return Ok(None);
         }
         brief.image = engine_cards::contact_sheet(&self.call, numbers(&week)).await?;

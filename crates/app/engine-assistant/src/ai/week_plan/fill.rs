@@ -20,6 +20,7 @@ use super::slots::{Place, Slot};
 use super::stored::{self, Entry};
 use super::{DAY_S, Planner, brief, capable, check_accounts, persona_of, proposal, slots};
 use crate::ai::State;
+use crate::ai::jobs::Job;
 use crate::ai::model::Model;
 use crate::ai::writer::{Writer, Written};
 
@@ -65,6 +66,11 @@ struct Drafting<'a> {
 }
 
 impl Drafting<'_> {
+    async fn open_model(&self, job: &Job<'_>) -> Result<Model, ApiError> {
+        let opening = Box::pin(Model::open(&self.call.engine, Some(self.persona)));
+        self.cancellation.run(Box::pin(job.run(opening))).await
+    }
+
     /// Has a capable model plan the free slots and those of unwritten drafts. Returns whether it did, and leaves `model` open.
     #[boxed::boxed]
     async fn plan(
@@ -89,8 +95,7 @@ impl Drafting<'_> {
         }
         let week = planner.week(&places, candidates).await?.for_writer();
         let job = State::of(engine).jobs.begin(None)?;
-        let model =
-            model.insert(self.cancellation.run(Box::pin(job.run(Box::pin(Model::open(engine, persona))))).await?);
+        let model = model.insert(self.open_model(&job).await?);
         let Some((week, placed)) = self.cancellation.run(planner.ask_for_plan(model, week, &places)).await? else {
             return Ok(false);
         };
@@ -171,7 +176,7 @@ impl Drafting<'_> {
         self.progress.report(|progress| progress.total = u32::try_from(unwritten.len()).unwrap_or(u32::MAX));
         let model = match model {
             Some(model) => model,
-            None => self.cancellation.run(Box::pin(job.run(Box::pin(Model::open(engine, persona))))).await?,
+            None => self.open_model(&job).await?,
         };
         let mut accounts: Vec<AccountId> = unwritten.iter().flat_map(Entry::accounts).collect();
         accounts.sort_unstable();
