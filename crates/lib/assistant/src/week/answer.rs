@@ -109,7 +109,7 @@ impl Plan {
     }
 
     /// Adds a post, in place of an earlier one for its slot.
-    pub fn add(&mut self, post: Post) {
+    fn add(&mut self, post: Post) {
         let is_same =
             |old: &&mut Post| **old == post || (post.day.is_some() && (old.day, old.time) == (post.day, post.time));
         match self.posts.iter_mut().find(is_same) {
@@ -137,7 +137,7 @@ impl Post {
     }
 }
 
-/// Without what a mail program, a word processor or a Markdown export adds.
+/// Without what an email program, a word processor or a Markdown export adds.
 fn unquoted(pasted: &str) -> String {
     let text = visible(&pasted.replace("\r\n", "\n").replace(['\r', '\u{2028}'], "\n"));
     let text = if text.contains("&quot;:") { text.replace("&quot;", "\"").replace("&amp;", "&") } else { text };

@@ -2,7 +2,6 @@
 
 use domain::account::Account;
 use domain::assist::Problem;
-use domain::document::plan_memory::Lesson;
 use domain::id::AccountId;
 use domain::image_cards::{Fields, Slide};
 use domain::network::options::{self, OptionValue};
@@ -13,6 +12,7 @@ use super::{Post, Week};
 use crate::Target;
 use crate::check::too_long;
 use crate::post::versions::Custom;
+use crate::week_plan::preferences;
 
 /// Characters that the brief allows where no network has a lower limit.
 const USUAL_LENGTH: usize = 500;
@@ -80,12 +80,9 @@ impl Week {
         let title = if rules.row(Rule::TitleLength).is_some() { post.headline() } else { "" };
         let bodies = [&post.text, &post.short].into_iter().filter(|body| !body.is_empty());
         let bodies: Vec<String> = bodies.map(|body| joined(&[title, body, &inline.join("\n\n")])).collect();
-        let has_link = !custom.links || post.text.contains("://");
-        let links = [link, self.site.as_str()].into_iter().filter(|link| !has_link && !link.is_empty()).chain([""]);
-        let wanted = self
-            .lessons
-            .iter()
-            .find_map(|lesson| if let Lesson::Hashtags { wanted } = lesson { Some(*wanted) } else { None });
+        let needs_link = custom.links && !post.text.contains("://");
+        let links = [link, self.site.as_str()].into_iter().filter(|link| needs_link && !link.is_empty()).chain([""]);
+        let wanted = preferences(&self.lessons).hashtags;
         let tags = if wanted.unwrap_or(custom.needs_hashtags) { custom.hashtags.min(post.hashtags.len()) } else { 0 };
         let mut choices = links.flat_map(|link| bodies.iter().enumerate().map(move |(at, body)| (at, body, link)));
         let (mut texts, is_whole) = match choices.find(|(_, body, link)| fits(&joined(&[body, link]))) {
@@ -97,7 +94,7 @@ impl Week {
                 (Vec::from_iter(tagged.into_iter().find(fits)), at == 0)
             }
             None => {
-                let text = joined(&[bodies.first().map_or("", String::as_str), if has_link { "" } else { link }]);
+                let text = joined(&[bodies.first().map_or("", String::as_str), if needs_link { link } else { "" }]);
                 let tags = self.persona.link_tags.as_ref();
                 let room = Room {
                     rules: &target.rules,

@@ -4,7 +4,7 @@ use super::Week;
 use super::support::tokens;
 
 /// Characters of all sources' texts.
-pub(super) const BUDGET: usize = 24_000;
+const BUDGET: usize = 24_000;
 const GAP: &str = "[…]";
 /// Of a supporting quotation's words, so many are enough to recognise its section.
 const RECOGNISED: usize = 8;

@@ -19,8 +19,10 @@ pub(super) struct Names<'a> {
     quoted: String,
     /// Those that any post may use, such as the business's town.
     usual: String,
-    /// The quotations themselves, and the people in them.
-    exact: (String, Vec<String>),
+    /// Those of the quotations alone, and of the persona's name.
+    exact: String,
+    /// The people whom the quotations name.
+    people: Vec<String>,
 }
 
 /// Whether `has` each of the name's words, maybe with the "s" of a genitive or a plural.
@@ -43,11 +45,9 @@ impl<'a> Names<'a> {
         let quoted = spaced(&format!("{}\n{own}", evidence.near));
         let quotations = evidence.quotations.join("\n");
         let people = meaning::names(&quotations, language).into_iter().filter(|name| name.is_person);
-        let exact = (
-            spaced(&format!("{quotations}\n{own}")),
-            people.filter_map(|name| quotations.get(name.span)).map(spaced).collect(),
-        );
-        Self { index, language, quoted, exact, usual: spaced(&format!("{general}\n{HOLIDAYS}")) }
+        let people = people.filter_map(|name| quotations.get(name.span)).map(spaced).collect();
+        let exact = spaced(&format!("{quotations}\n{own}"));
+        Self { index, language, quoted, exact, people, usual: spaced(&format!("{general}\n{HOLIDAYS}")) }
     }
 
     pub(super) fn is_quoted(&self, name: &str) -> bool {
@@ -63,8 +63,8 @@ impl<'a> Names<'a> {
         let elides = matches!(self.language, Some("fr" | "it" | "ca"));
         let split = if elides { text.replace('\'', " ").replace('’', "   ") } else { text.to_owned() };
         let names = meaning::names(&split, self.language);
-        let ((exact, people), written) = (&self.exact, spaced(text));
-        let names_others = !people.is_empty() && !people.iter().any(|name| written.contains(name));
+        let written = spaced(text);
+        let names_others = !self.people.is_empty() && !self.people.iter().any(|name| written.contains(name));
         let word = |span: &Range<usize>| text.get(span.clone()).unwrap_or_default();
         let is_adjacent = |one: &Name, next: &Name| word(&(one.span.end..next.span.start)) == " ";
         let mut problems = Vec::new();
@@ -79,7 +79,7 @@ impl<'a> Names<'a> {
                 let is_inside = self.language != Some("de") && before.ends_with(char::is_lowercase);
                 match name {
                     // one line may list the whole team
-                    Name { is_person: true, .. } if names_others && !exact.contains(&spaced(word)) => true,
+                    Name { is_person: true, .. } if names_others && !self.exact.contains(&spaced(word)) => true,
                     _ if self.is_quoted(word) => false,
                     Name { is_person: true, .. } => true,
                     _ if is_usual => false,
