@@ -25,8 +25,8 @@ pub struct Tray {
     open: MenuItem<Wry>,
     pause: MenuItem<Wry>,
     quit: MenuItem<Wry>,
-    /// The tooltip that is shown: there is one for each state and language.
-    shown: Mutex<&'static str>,
+    /// The tooltip that is shown, and whether pausing is offered. Together they tell the state and the language.
+    shown: Mutex<(&'static str, bool)>,
 }
 
 /// Puts the icon up. A desktop without a place for it is no error: starting the program again opens the window.
@@ -66,7 +66,7 @@ fn make(app: &AppHandle) -> tauri::Result<Tray> {
             }
         })
         .build(app)?;
-    Ok(Tray { icon, open, pause, quit, shown: Mutex::new("") })
+    Ok(Tray { icon, open, pause, quit, shown: Mutex::new(("", false)) })
 }
 
 fn pause_or_resume(app: &AppHandle) {
@@ -101,8 +101,15 @@ pub fn refresh(app: &AppHandle) {
         }
         let Some(tray) = shell.tray.get() else { return };
         // the icon is of the program and not of the profile that is shown
+        let has_overdue = match &host {
+            Some(host) => host.has_overdue().await,
+            None => false,
+        };
         let state = host.map(|host| (host.publishing(), host.vault()));
         let mut look = Look::of(state, shell.texts().tray);
+        if has_overdue {
+            look = look.with_overdue(shell.texts().tray);
+        }
         if shell.program.is_locked().await {
             look.tooltip = shell.texts().tray.workspace_locked();
         }
@@ -115,7 +122,7 @@ pub fn refresh(app: &AppHandle) {
 impl Tray {
     fn show(&self, look: Look, words: TrayTexts) -> tauri::Result<()> {
         let mut shown = self.shown.lock().unwrap_or_else(PoisonError::into_inner);
-        if *shown == look.tooltip {
+        if *shown == (look.tooltip, look.choice) {
             return Ok(());
         }
         self.icon.set_icon(Some(look.icon))?;
@@ -124,7 +131,7 @@ impl Tray {
         self.quit.set_text(words.quit())?;
         self.pause.set_text(if look.resume { words.resume() } else { words.pause() })?;
         self.pause.set_enabled(look.choice)?;
-        *shown = look.tooltip;
+        *shown = (look.tooltip, look.choice);
         Ok(())
     }
 }

@@ -6,6 +6,7 @@ publishing = Sendoff veröffentlicht Ihre Beiträge
 locked = Sendoff: Tresor gesperrt; bis Sie ihn entsperren, wird nichts veröffentlicht
 paused = Sendoff: Veröffentlichung pausiert
 clock = Sendoff: Uhr verstellt; bis Sie die Zeit bestätigen, wird nichts veröffentlicht
+overdue = Sendoff: Ein Beitrag wurde nicht gesendet; siehe „Heute“
 elsewhere = Sendoff: Dieses Profil wird von einem anderen Programm veröffentlicht
 sample = Sendoff: Beispielprofil, nichts wird veröffentlicht
 not-open = Sendoff: Das Profil ist nicht geöffnet

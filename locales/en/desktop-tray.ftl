@@ -8,6 +8,7 @@ publishing = Sendoff is publishing your posts
 locked = Sendoff: the vault is locked; nothing is published until you unlock it
 paused = Sendoff: publishing is paused
 clock = Sendoff: the clock may be wrong; nothing is published until you confirm the time
+overdue = Sendoff: a post hasn’t gone out; see Today
 elsewhere = Sendoff: another instance is publishing this workspace
 sample = Sendoff: sample workspace, nothing is published
 not-open = Sendoff: the workspace is not open

@@ -6,6 +6,7 @@ publishing = Sendoff está enviando tus publicaciones
 locked = Sendoff: no se publica nada hasta que desbloquees la bóveda
 paused = Sendoff: los envíos están en pausa
 clock = Sendoff: el reloj puede estar mal; no se publica nada hasta que confirmes la hora
+overdue = Sendoff: una publicación no se envió; consulta Hoy
 elsewhere = Sendoff: otra instancia publica para este espacio de trabajo
 sample = Sendoff: espacio de ejemplo, no se publica nada
 not-open = Sendoff: el espacio de trabajo no está abierto

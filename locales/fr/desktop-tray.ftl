@@ -6,6 +6,7 @@ publishing = Sendoff publie vos posts
 locked = Sendoff : rien n’est publié tant que le coffre est verrouillé
 paused = Sendoff : publication en pause
 clock = Sendoff : l’horloge semble déréglée ; confirmez l’heure pour reprendre la publication
+overdue = Sendoff : une publication n’est pas partie, voir Aujourd’hui
 elsewhere = Sendoff : une autre instance publie pour cet espace de travail
 sample = Sendoff : espace de démo, rien n’est publié
 not-open = Sendoff : l’espace de travail n’est pas ouvert

@@ -6,6 +6,7 @@ publishing = O Sendoff está publicando seus posts
 locked = Sendoff: cofre bloqueado; nada será publicado até você desbloqueá-lo
 paused = Sendoff: publicação pausada
 clock = Sendoff: o relógio pode estar errado; nada será publicado até você confirmar a hora
+overdue = Sendoff: uma publicação não foi enviada; veja Hoje
 elsewhere = Sendoff: outra instância publica por este espaço de trabalho
 sample = Sendoff: demonstração, nada é publicado
 not-open = Sendoff: o espaço de trabalho não está aberto

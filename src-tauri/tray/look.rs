@@ -32,6 +32,12 @@ impl Look {
         };
         Self { icon, tooltip, choice, resume }
     }
+
+    /// A look that already says why nothing goes out stays.
+    pub fn with_overdue(self, words: TrayTexts) -> Self {
+        let looks_well = [words.publishing(), words.elsewhere()].contains(&self.tooltip);
+        if looks_well { Self { icon: ATTENTION, tooltip: words.overdue(), ..self } } else { self }
+    }
 }
 
 #[cfg(test)]

@@ -20,14 +20,14 @@ use crate::ada::{self, Program, ask};
 const PATIENCE: Duration = Duration::from_secs(60);
 
 /// A web server that records its requests. It gives the queued answers, and then accepts everything.
-struct Receiver {
-    url: String,
+pub struct Receiver {
+    pub url: String,
     requests: Arc<Mutex<Vec<Request>>>,
     answers: Arc<Mutex<Vec<Response>>>,
 }
 
 impl Receiver {
-    fn start(program: &impl Program) -> Self {
+    pub fn start(program: &impl Program) -> Self {
         let (requests, answers) = (Arc::<Mutex<Vec<Request>>>::default(), Arc::<Mutex<Vec<Response>>>::default());
         let (seen, queued) = (Arc::clone(&requests), Arc::clone(&answers));
         let port = scripted::serve(move |request| {
@@ -44,12 +44,12 @@ impl Receiver {
         self.answers.lock().unwrap().push(response);
     }
 
-    fn bodies(&self) -> Vec<Value> {
+    pub fn bodies(&self) -> Vec<Value> {
         self.requests.lock().unwrap().iter().map(Request::json).collect()
     }
 
     /// Lets time pass until so many more requests have come.
-    fn wait_for(&self, more: usize, clock: &HandClock) {
+    pub fn wait_for(&self, more: usize, clock: &HandClock) {
         let count = self.bodies().len() + more;
         until("the requests arrive", PATIENCE, || {
             clock.sleep_through(Duration::from_secs(60));
@@ -66,14 +66,14 @@ fn computer() -> Device {
     device
 }
 
-fn connect(program: &impl Program) -> (Platform, Value) {
+pub fn connect(program: &impl Program) -> (Platform, Value) {
     let telegram = Platform::start(Network::Telegram);
     ada::change_settings(program, |settings| telegram.point_at(settings));
     let account = ask(program, "connect_with_password", telegram.token().unwrap())["account"].take();
     (telegram, account)
 }
 
-fn schedule(program: &impl Program, account: &Value, ahead: i64) -> String {
+pub fn schedule(program: &impl Program, account: &Value, ahead: i64) -> String {
     let post = ada::write(program, &ada::content(&["Secret rye."]), &[account.as_str().unwrap()]);
     ada::schedule(program, &post, ahead).unwrap();
     post

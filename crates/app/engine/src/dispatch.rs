@@ -1,8 +1,9 @@
 //! From a wire name and JSON to a handler and back. The table in [`contract`] is expanded here: a command without a
 //! handler does not compile.
 
+use contract::overdue::ListOverdue;
 use contract::personas::{FOR_PERSONA, follows_persona};
-use contract::program::ChangeSettings;
+use contract::program::{ChangeSettings, GetProgram};
 use contract::{ApiError, Code, Command};
 use engine_core::dispatch::{Answer, Call, Handle, read};
 use engine_core::settings;
@@ -39,7 +40,15 @@ pub(crate) async fn by_name(call: &Call, name: &str, mut body: Value) -> Result<
         };
     }
     let (access, start): (_, Start) = contract::commands!(dispatch);
-    call.guard(name, access, start(call, body)?).await
+    let reply = call.guard(name, access, start(call, body)?).await?;
+    Ok(if name == GetProgram::NAME { with_overdue(call, &reply).await.unwrap_or(reply) } else { reply })
+}
+
+/// Adds `overdue` to the JSON, because a new field in `Program` would break code that builds one. The window can't start without this
+/// reply, so an error only leaves the field out.
+async fn with_overdue(call: &Call, program: &str) -> Option<String> {
+    let summary = serde_json::to_string(&call.run(ListOverdue {}).await.ok()?.summary()).ok()?;
+    Some(format!("{},\"overdue\":{summary}}}", program.strip_suffix('}')?))
 }
 
 type Start = fn(&Call, Value) -> Result<Answer<'_, String>, ApiError>;

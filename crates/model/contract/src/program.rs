@@ -132,7 +132,7 @@ impl Default for Settings {
     }
 }
 
-/// What the frame of the window shows.
+/// What the frame of the window shows. Its JSON also has [`overdue`](crate::overdue::OverdueSummary).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Program {
     pub version: String,
@@ -184,7 +184,8 @@ pub enum Publishing {
     Paused {
         since: Timestamp,
     },
-    /// The clock jumped without a suspend, or is far from those of the accounts' servers: nothing goes out until a person looked.
+    /// The clock jumped without a suspend, or is far from those of the accounts' servers: nothing goes out until it is right again
+    /// or a person confirms it.
     ClockJumped {
         by_s: i64,
     },

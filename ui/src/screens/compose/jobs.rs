@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 use contract::accounts::AccountView;
+use contract::overdue::{Cause, ListOverdue, OverdueDelivery};
 use contract::program::OpenLink;
 use contract::remote_scheduling::{ListSenders, Sender};
 use domain::account::Account;
@@ -32,10 +33,12 @@ pub struct Props {
 
 #[component]
 pub fn Deliveries(props: &Props) -> Html {
-    let (t, _, _) = use_frame();
+    let (t, clock, _) = use_frame();
     let log = use_state(|| None::<JobId>);
     let senders =
         use_query_if(props.jobs.first().map(|job| ListSenders { posts: vec![job.post] })).data.unwrap_or_default();
+    let is_due = props.jobs.iter().any(|job| job.due_at <= clock.now && !job.is_out());
+    let overdue = use_query_if(is_due.then_some(ListOverdue {})).data.unwrap_or_default();
     let shown: Vec<&Job> =
         props.jobs.iter().filter(|job| job.state != JobState::Cancelled || job.remote_copy.is_some()).collect();
     if shown.is_empty() {
@@ -73,7 +76,8 @@ pub fn Deliveries(props: &Props) -> Html {
         let handed = handed.and_then(|account| props.draft.sent_to(account)).map(Cow::into_owned);
         let waits = Some(props.status).filter(|status| job.state == JobState::Scheduled && status.is_in_review());
         let sender = senders.iter().find(|sender| sender.job == job.id && sender.warning.is_some()).cloned();
-        html! { <Delivery key={job.id.to_string()} job={job.clone()} {sender} {waits} {account} {handed} on_log={on_log.clone()} /> }
+        let cause = overdue.deliveries.iter().find(|one| one.job.id == job.id).and_then(outside_cause);
+        html! { <Delivery key={job.id.to_string()} job={job.clone()} {sender} {cause} {waits} {account} {handed} on_log={on_log.clone()} /> }
     });
     let onclose = {
         let log = log.clone();
@@ -89,10 +93,20 @@ pub fn Deliveries(props: &Props) -> Html {
     }
 }
 
+/// The sentence for a cause that the job's own reason doesn't tell.
+fn outside_cause(one: &OverdueDelivery) -> Option<AttrValue> {
+    let is_program =
+        matches!(one.cause, Cause::Paused | Cause::Clock | Cause::Restored | Cause::VaultLocked | Cause::Failing);
+    let is_team =
+        matches!(one.cause, Cause::TeamServerAbsent | Cause::TeamServerSlow | Cause::TeamSync | Cause::OtherComputer);
+    (is_program || is_team || one.cause == Cause::AccountRefused).then(|| AttrValue::from(one.sentence.clone()))
+}
+
 #[derive(Properties, PartialEq)]
 struct DeliveryProps {
     job: Job,
     sender: Option<Sender>,
+    cause: Option<AttrValue>,
     /// The state of the post, if that keeps it from going out.
     waits: Option<PostStatus>,
     account: Option<Account>,
@@ -141,6 +155,7 @@ fn Delivery(props: &DeliveryProps) -> Html {
         _ if job.remote_note == Some(RemoteNote::Untraceable) && job.state == JobState::Unsure => {
             Some(t.remote_scheduling.untraceable().to_owned())
         }
+        _ if let Some(cause) = &props.cause => Some(cause.to_string()),
         // a repost has no text to fix
         (Some(Reason::BreaksRules { detail }), _) if job.post.is_repost() => Some(detail.clone()),
         (Some(reason), Some(account)) => Some(t.reason(reason, job.state, account)),
@@ -195,7 +210,7 @@ fn Delivery(props: &DeliveryProps) -> Html {
             if job.is_live() { <super::incomplete::Incomplete job={id} /> }
             if let Some(end) = retries_until(job).filter(|_| props.waits.is_none()) {
                 <p class="sm">{ t.delivery.retrying_until(&clock.moment(end)) }</p>
-            } else if late {
+            } else if late && props.cause.is_none() {
                 <p class="sm">{ t.delivery.late_why() }</p>
             }
             if let Some(at) = job.taken_down_at { <p class="sm">{ t.trash.taken_down_at(&clock.moment(at)) }</p> }

@@ -4,7 +4,9 @@ use std::rc::Rc;
 
 use contract::ApiError;
 use contract::series::{SeriesView, StopSeries};
+use domain::job::plus;
 use domain::post::{Content, PostStatus};
+use jiff::Timestamp;
 use yew::prelude::*;
 
 use super::desk::{Sheet, use_sheet};
@@ -15,12 +17,16 @@ use crate::components::{Button, Icon, Look, Notice, NoticeTone};
 use crate::frame::context::use_frame;
 use crate::i18n::ComposeTexts;
 
+/// This long before a post's time, unconfirmed changes become urgent.
+const URGENT_S: i64 = 10 * 60;
+
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub sheet: Rc<Sheet>,
     pub series: Option<SeriesView>,
     /// As [`super::header::Props::signed`].
     pub signed: bool,
+    pub due_at: Option<Timestamp>,
 }
 
 /// Only what a person has to know: a letter that is stored as usual changes nothing here.
@@ -49,7 +55,7 @@ fn look(sheet: &Sheet) -> Seen {
 /// What may appear during typing. It stands below the text, where it moves nothing.
 #[component]
 pub fn Notices(props: &Props) -> Html {
-    let (texts, ..) = use_frame();
+    let (texts, clock, _) = use_frame();
     let t = &texts.compose;
     let tell = |event: fn() -> Event| {
         let sheet = props.sheet.clone();
@@ -82,7 +88,15 @@ pub fn Notices(props: &Props) -> Html {
             Some(_) => html! { <Button id="sign-all" look={Look::Plain} icon={Icon::Repeat} onclick={all}>{ texts.series.sign_all() }</Button> },
             None => Html::default(),
         };
-        html! { <Notice tone={NoticeTone::Warn} {actions}>{ t.in_review() }if seen.confirms_on_leave { { " " }{ t.leaving_confirms() } }</Notice> }
+        let urgent = props.due_at.filter(|due| *due <= plus(clock.now, URGENT_S));
+        let tone = if urgent.is_some() { NoticeTone::Bad } else { NoticeTone::Warn };
+        let due = urgent.map(|due| if due <= clock.now { t.due_passed().to_owned() } else { t.due_soon(&clock.time(due)) });
+        html! {
+            <Notice {tone} {actions}>
+                if let Some(due) = due { <b>{ due }</b>{ " " } }
+                { t.in_review() }if seen.confirms_on_leave { { " " }{ t.leaving_confirms() } }
+            </Notice>
+        }
     });
     let refused = seen.refused.as_ref().map(|error| {
         html! { <Notice tone={NoticeTone::Bad}><b>{ t.not_done() }</b>{ " " }{ texts.error(error) }</Notice> }

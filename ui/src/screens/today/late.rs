@@ -1,9 +1,10 @@
 use std::rc::Rc;
 
 use contract::accounts::ListAccounts;
+use contract::overdue::{Cause, ListOverdue, OverdueDelivery};
 use contract::posts::Today;
 use contract::publishing::DecideJob;
-use domain::job::{Decision, Job};
+use domain::job::Decision;
 use ui_state::components::post_row::retries_until;
 use yew::prelude::*;
 
@@ -18,23 +19,37 @@ pub struct LateProps {
     pub personas: Personas,
 }
 
-/// Deliveries that are past their time and wait for their turn: one press sends one at once.
+/// Overdue deliveries that can still go out, each with its cause. Those with a card under Needs attention aren't repeated.
 #[component]
 pub fn Late(props: &LateProps) -> Html {
     let (texts, clock, toaster) = use_frame();
     let (t, accounts) = (&texts.delivery, use_query(ListAccounts {}).data.unwrap_or_default());
-    let why = |job: &Job| {
-        let account = &accounts.iter().find(|view| view.account.id == job.account)?.account;
-        let retrying = t.retrying_until(&clock.moment(retries_until(job)?));
-        Some(AttrValue::from(format!("{} {retrying}", texts.reason(job.reason.as_ref()?, job.state, account))))
+    let overdue = use_query(ListOverdue {}).data.unwrap_or_default();
+    let has_card = |one: &OverdueDelivery| props.today.blocked.iter().any(|card| card.line.post == one.job.post);
+    let waiting: Vec<&OverdueDelivery> =
+        overdue.deliveries.iter().filter(|one| one.job.state.is_open() && !has_card(one)).collect();
+    if waiting.is_empty() {
+        return Html::default();
+    }
+    let retrying = |one: &OverdueDelivery| {
+        let until = t.retrying_until(&clock.moment(retries_until(&one.job)?));
+        let account = &accounts.iter().find(|view| view.account.id == one.job.account)?.account;
+        let why = match one.cause {
+            Cause::Offline | Cause::RateLimited => texts.reason(one.job.reason.as_ref()?, one.job.state, account),
+            Cause::TeamServerAbsent | Cause::TeamServerSlow => one.sentence.clone(),
+            _ => return None,
+        };
+        Some(format!("{why} {until}"))
     };
-    let waits_for_turn = props.today.late.iter().any(|late| retries_until(&late.job).is_none());
-    let rows = props.today.late.iter().map(|late| {
-        let (toaster, job) = (toaster.clone(), late.job.id);
-        let send = move |_| toaster.run(DecideJob { job, decision: Decision::PublishNow }, t.sending_now());
+    let waits_for_turn = waiting.iter().any(|one| one.cause == Cause::Queued);
+    let rows = waiting.into_iter().map(|one| {
+        let (toaster, job) = (toaster.clone(), one.job.id);
+        let send = move |_: MouseEvent| toaster.run(DecideJob { job, decision: Decision::PublishNow }, t.sending_now());
+        let can_send = overdue.stopped.is_none() && props.today.late.iter().any(|late| late.job.id == job);
+        let detail = Some(AttrValue::from(retrying(one).unwrap_or_else(|| one.sentence.clone())));
         html! {
-            <PostRow key={job.to_string()} line={late.line.clone()} personas={props.personas.clone()} detail={why(&late.job)}>
-                <Button icon={Icon::Send} title={late.sentence.clone()} onclick={send}>{ t.send_now() }</Button>
+            <PostRow key={job.to_string()} line={one.line.clone()} personas={props.personas.clone()} {detail}>
+                if can_send { <Button icon={Icon::Send} onclick={send}>{ t.send_now() }</Button> }
             </PostRow>
         }
     });

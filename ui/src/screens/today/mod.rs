@@ -124,9 +124,7 @@ fn Content(props: &ContentProps) -> Html {
                 if problems > 0 {
                     <Troubles list={today.trouble.clone()} blocked={today.blocked.clone()} />
                 }
-                if !today.late.is_empty() {
-                    <Late today={today.clone()} personas={personas.clone()} />
-                }
+                <Late today={today.clone()} personas={personas.clone()} />
                 if !today.halted.is_empty() {
                     <Section title={t.series.title()}>
                         <ul class="card series">

@@ -1,27 +1,27 @@
 //! Finds what needs the user in a workspace's records, and words it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use contract::ApiError;
+use contract::overdue::Cause;
 use domain::account::{Account, Health};
 use domain::id::AccountId;
 use domain::job::{Job, JobState, plus};
-use domain::{Key, Record};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use networks::alarm::Message;
 use sha2::{Digest, Sha256};
 
 use crate::engine::Engine;
-use crate::errors::storage;
 use crate::machine::settings as machine;
+use crate::publisher::overdue::{self, Delivery, Found, Limits};
 use crate::texts::AlarmsTexts;
 
-/// Older deliveries raise no alarm.
-pub(super) const RECENT_S: i64 = 7 * 24 * 60 * 60;
 /// How long another computer gets to report a delivery after its last chance.
 const SILENT_S: i64 = 120;
-const OPEN_JOBS_MAX: u64 = 2_000;
+/// How long a remote scheduler gets to publish a post.
+const SCHEDULER_S: i64 = 30 * 60;
+const OPEN_JOBS_MAX: u32 = 2_000;
 /// Together they keep a message below Discord's 2,000 characters and ntfy's 4,096 bytes.
 const LINES_MAX: usize = 5;
 const LINE_BYTES: usize = 340;
@@ -33,6 +33,8 @@ pub(super) enum Kind {
     Failed,
     Unconfirmed,
     Missed,
+    Overdue,
+    Clock,
     LoginExpires,
     Backup,
 }
@@ -46,6 +48,8 @@ impl Kind {
             Self::Failed => "failed",
             Self::Unconfirmed => "unconfirmed",
             Self::Missed => "missed",
+            Self::Overdue => "overdue",
+            Self::Clock => "clock",
             Self::LoginExpires => "login_expires",
             Self::Backup => "backup",
         }
@@ -58,6 +62,8 @@ impl Kind {
             Self::Failed => t.failed(),
             Self::Unconfirmed => t.unconfirmed(),
             Self::Missed => t.missed(),
+            Self::Overdue => t.overdue(),
+            Self::Clock => t.clock(),
             Self::LoginExpires => t.login_expires(),
             Self::Backup => t.backup(),
         }
@@ -106,28 +112,48 @@ fn summary(engine: &Engine, account: &Account, at: Timestamp) -> String {
     format!("{} · {}", account.network.name(), local_time(engine, at))
 }
 
-/// `stands_in`: the computer that would hand this delivery over, or mark it as missed, may be off.
-fn kind_of(job: &Job, is_manual: bool, stands_in: bool, now: Timestamp) -> Option<Kind> {
-    match job.state {
-        JobState::Refused => Some(Kind::Failed),
-        JobState::Missed => Some(Kind::Missed),
-        JobState::Unsure => Some(Kind::Unconfirmed),
-        JobState::Handed => Some(Kind::ManualPost),
-        _ if !stands_in || job.remote_copy.is_some() => None,
-        JobState::Scheduled if is_manual => (job.due_at <= now).then_some(Kind::ManualPost),
-        _ if now <= plus(job.given_up_at()?, SILENT_S) => None,
-        _ if job.has_ticket() => Some(Kind::Unconfirmed),
-        _ => Some(Kind::Missed),
+fn key_of(job: &Job, kind: Kind) -> String {
+    format!("{}/{}/{}", kind.name(), job.id, job.counts_from())
+}
+
+const fn kind_of_state(state: JobState) -> Kind {
+    match state {
+        JobState::Refused => Kind::Failed,
+        JobState::Missed => Kind::Missed,
+        JobState::Unsure => Kind::Unconfirmed,
+        JobState::Handed => Kind::ManualPost,
+        _ => Kind::Overdue,
     }
 }
 
-/// The problems that this computer reports. Those of deliveries are left out once they were `sent`.
-/// `with_ended` also reads the deliveries that have stopped, which may be many and never change by time alone.
-#[boxed::boxed]
+/// `is_here`: this computer sends it. `stands_in`: the one that would hand it over, or mark it as missed, may be off.
+fn kind_of(one: &Delivery, is_here: bool, stands_in: bool, now: Timestamp) -> Option<Kind> {
+    let job = &one.job;
+    let is_given_up = |after_s| job.given_up_at().is_some_and(|at| now > plus(at, after_s));
+    match one.cause {
+        Cause::Held | Cause::Clock | Cause::Restored if job.state.before_send() => {
+            one.is_stuck(now).then_some(Kind::Overdue)
+        }
+        _ if !job.state.is_open() => Some(kind_of_state(job.state)),
+        Cause::AtScheduler => (now > plus(job.due_at, SCHEDULER_S)).then_some(Kind::Overdue),
+        Cause::Manual => stands_in.then_some(Kind::ManualPost),
+        // without waiting for the publisher to mark each one, so that a backlog shares one message
+        _ if is_here && !job.begun() && is_given_up(0) => Some(Kind::Missed),
+        _ if stands_in && is_given_up(SILENT_S) => {
+            Some(if job.has_ticket() { Kind::Unconfirmed } else { Kind::Missed })
+        }
+        _ => one.is_stuck(now).then_some(Kind::Overdue),
+    }
+}
+
+/// The problems that this computer reports. Deliveries are left out once they were `sent`, or if they stopped before `since`.
+/// `with_ended` also reads those that wait for a person, which may be many. The ids of all that were read are added to `lasting`.
 pub(super) async fn alarms(
     engine: &Engine,
     sent: &BTreeMap<String, Timestamp>,
+    since: Timestamp,
     with_ended: bool,
+    lasting: &mut BTreeSet<String>,
 ) -> Result<Vec<Alarm>, ApiError> {
     if machine::is_managed(engine).await? {
         return Ok(Vec::new());
@@ -146,45 +172,47 @@ pub(super) async fn alarms(
         // an expiry that is computed from the time left shifts a little with each check
         let when = if kind == Kind::LoginExpires { at.strftime("%F").to_string() } else { at.to_string() };
         let key = format!("{}/{}/{when}", kind.name(), account.id);
-        found.push(Alarm { kind, key, summary: summary(engine, account, at), details: account.full_handle() });
+        let mut details = vec![account.full_handle()];
+        details.extend(engine.refusals().await?.of(account));
+        found.push(Alarm { kind, key, summary: summary(engine, account, at), details: details.join(" · ") });
     }
-    let mut jobs = engine.store.jobs_to_look_at(None, now, OPEN_JOBS_MAX).await.map_err(|error| storage(&error))?;
-    if with_ended {
-        for state in [JobState::Refused, JobState::Missed, JobState::Unsure, JobState::Handed] {
-            jobs.extend(engine.store.jobs_in_state(state).await.map_err(|error| storage(&error))?);
+    let mut may_be_new = |job: &Job| {
+        lasting.insert(job.id.to_string());
+        let is_unsent = !sent.contains_key(&key_of(job, kind_of_state(job.state)));
+        match job.state.is_open() {
+            true => is_unsent || with_ended,
+            false => is_unsent && since <= job.finished_at.unwrap_or(job.due_at).max(job.counts_from()),
         }
-    }
-    // a delivery may change its state between the queries
-    let mut jobs: Vec<Job> = BTreeMap::from_iter(jobs.into_iter().map(|job| (job.id, job))).into_values().collect();
-    jobs.sort_by_key(|job| job.due_at);
-    for job in jobs {
-        let Some(account) = accounts.get(&job.account) else { continue };
-        let since = job.counts_from();
-        let key = |kind: Kind| format!("{}/{}/{since}", kind.name(), job.id);
-        let new_kind =
-            |is_manual| kind_of(&job, is_manual, stands_in, now).filter(|kind| !sent.contains_key(&key(*kind)));
-        let may_be_ours = covers(account.id) || account.is_by_hand();
-        if !may_be_ours || plus(since, RECENT_S) < now || new_kind(account.is_by_hand()).is_none() {
+    };
+    let limits = Limits { waiting: OPEN_JOBS_MAX, parked: if with_ended { u32::MAX } else { 0 } };
+    let Found { situation, mut deliveries, .. } = overdue::find(engine, None, limits, &mut may_be_new).await?;
+    deliveries.sort_by_key(|one| (one.job.due_at, one.job.id));
+    for one in &deliveries {
+        let Delivery { job, post, cause } = one;
+        let Some(account) = situation.accounts.get(&job.account) else { continue };
+        let is_here = situation.is_here(account.id) && !account.is_by_hand();
+        let Some(kind) = kind_of(one, is_here, stands_in, now) else { continue };
+        let scheduled_it = post.sign_off.as_ref().is_some_and(|sign_off| sign_off.by == engine.person);
+        let is_ours = covers(account.id) || (account.is_by_hand() && (stands_in || scheduled_it));
+        let has_login_alarm = !account.removed && matches!(account.health, Health::ReconnectNeeded { .. });
+        let key = key_of(job, kind);
+        if !is_ours || sent.contains_key(&key) || (kind == Kind::Overdue && has_login_alarm) {
             continue;
         }
-        let post = engine.store.record(Key::Post(job.post)).await.map_err(|error| storage(&error))?;
-        let Some(Record::Post(post)) = post else { continue };
-        let scheduled_it = post.sign_off.as_ref().is_some_and(|sign_off| sign_off.by == engine.person);
-        let is_ours = covers(account.id) || stands_in || scheduled_it;
-        // nobody is asked to post what isn't approved
-        let is_manual = account.is_by_hand() && !account.removed && post.is_signed() && !post.status.is_in_review();
-        let Some(kind) = new_kind(is_manual).filter(|_| is_ours) else { continue };
+        let mut summary = summary(engine, account, job.due_at);
         let mut details = vec![account.full_handle()];
         // a reply may be a private message
         if !job.post.is_reply() {
             details.push(post.draft.shown_title());
         }
-        if matches!(job.state, JobState::Refused | JobState::Missed | JobState::Unsure) {
-            details.push(engine.texts().publisher.trouble(&job, account));
+        match kind {
+            Kind::Overdue => summary = format!("{summary} · {}", engine.texts().overdue.cause(*cause)),
+            Kind::ManualPost => {}
+            _ if *cause == Cause::Queued => details.push(engine.texts().publisher.reason_not_running().to_owned()),
+            _ => details.push(situation.sentence(engine, one, account)),
         }
         details.retain(|part| !part.is_empty());
-        let summary = summary(engine, account, job.due_at);
-        found.push(Alarm { kind, key: key(kind), summary, details: details.join(" · ") });
+        found.push(Alarm { kind, key, summary, details: details.join(" · ") });
     }
     Ok(found)
 }

@@ -6,8 +6,9 @@ use std::time::Duration;
 
 use contract::alarms::AlarmChannel;
 use contract::backup::BackupStatus;
+use contract::overdue::Cause;
 use contract::{ApiError, Origin, Tag};
-use domain::job::plus;
+use domain::job::{DAY_S, plus};
 use futures::future::BoxFuture;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -21,12 +22,17 @@ use crate::errors::{storage, storage_io};
 use crate::host::Host;
 use crate::locks::FileLock;
 use crate::machine::settings as machine;
+use crate::publisher::overdue::{self, Situation};
 
 const SETTING: &str = "alarm_status";
 const TICK: Duration = Duration::from_secs(5);
 const MINUTE: Duration = Duration::from_secs(60);
 const RETRY_MIN: Duration = Duration::from_secs(15);
 const RETRY_MAX: Duration = Duration::from_secs(5 * 60);
+/// When alarms are set up, older problems raise none.
+const RECENT_S: i64 = 7 * DAY_S;
+/// A key is kept at least this long, and as long as its problem lasts.
+const KEPT_S: i64 = 28 * DAY_S;
 /// A computer that was off gets this many minutes to catch up on its backup.
 const CATCH_UP_MINUTES: u32 = 120;
 
@@ -38,6 +44,8 @@ type GetBackup = fn(&Call) -> BoxFuture<'_, Result<BackupStatus, ApiError>>;
 pub(super) struct Status {
     /// When each alarm arrived, by its key.
     sent: BTreeMap<String, Timestamp>,
+    /// Every problem since then is reported, however long the computer was off.
+    since: Option<Timestamp>,
     pub last_sent_at: Option<Timestamp>,
     /// The version of the setting that the problems belong to.
     changes: BTreeMap<String, Uuid>,
@@ -75,6 +83,8 @@ struct Watch {
     quiet_until: BTreeMap<Kind, Duration>,
     backup: Option<Alarm>,
     backup_late_minutes: u32,
+    /// When this pause for the clock was first seen. It gets a minute to end by itself.
+    clock_paused: Option<(Duration, Timestamp)>,
 }
 
 /// Runs until it is aborted.
@@ -83,10 +93,16 @@ pub async fn run(host: Host, get_backup: GetBackup) {
     let (mut watch, mut events) = (Watch::default(), host.events());
     loop {
         let has_changed = !std::mem::replace(&mut events, host.events()).is_empty();
+        let (own, mut unlocked) = (host.teams().own(), host.events());
+        let was_locked = own.vault.require_open().is_err();
         if let Err(error) = watch.check(&host, get_backup, has_changed).await {
             tracing::warn!(error.code = ?error.code, "alarms could not be checked");
         }
-        host.teams().own().ports.clock.sleep(TICK).await;
+        tokio::select! {
+            () = own.ports.clock.sleep(TICK) => {}
+            // the program may run for only a moment
+            () = crate::events::changed(&mut unlocked, &[Tag::Vault]), if was_locked => {}
+        }
     }
 }
 
@@ -152,6 +168,16 @@ impl Watch {
         }
     }
 
+    /// A clock that was set back makes nothing overdue, so the pause has an alarm of its own.
+    async fn check_clock(&mut self, own: &Engine) -> Option<Alarm> {
+        let is_paused = Situation::read(own).await.ok()?.stopped() == Some(Cause::Clock);
+        let (now, uptime) = own.ports.clock.both();
+        self.clock_paused = self.clock_paused.or(Some((uptime, now))).filter(|_| is_paused);
+        let (_, at) = self.clock_paused.filter(|(began, _)| *began + MINUTE <= uptime)?;
+        let (kind, summary) = (Kind::Clock, own.texts().overdue.clock().to_owned());
+        Some(Alarm { kind, key: format!("{}/{at}", kind.name()), summary, details: String::new() })
+    }
+
     async fn send_new(
         &mut self,
         host: &Host,
@@ -161,16 +187,22 @@ impl Watch {
     ) -> Result<(), ApiError> {
         let own = host.teams().own();
         let (mut found, mut read) = (Vec::from_iter(self.backup.clone()), Ok(()));
+        found.extend(self.check_clock(own).await);
+        let (now, mut jobs) = (own.now(), BTreeSet::new());
+        let since = self.status.since.unwrap_or(now).min(plus(now, -RECENT_S));
+        self.status.since = Some(since);
         for engine in [vec![Arc::clone(own)], host.teams().engines()].concat() {
             // one damaged workspace must not silence the others
-            match find::alarms(&engine, &self.status.sent, with_ended).await {
+            match Box::pin(find::alarms(&engine, &self.status.sent, since, with_ended, &mut jobs)).await {
                 Ok(alarms) => found.extend(alarms),
                 Err(error) => read = Err(error),
             }
         }
         let lasting: BTreeSet<_> = found.iter().map(|alarm| alarm.key.as_str()).chain([Kind::Backup.name()]).collect();
-        let now = own.now();
-        self.status.sent.retain(|key, at| now < plus(*at, 4 * find::RECENT_S) || lasting.contains(key.as_str()));
+        if with_ended && read.is_ok() {
+            let lasts = |key: &str| lasting.contains(key) || key.split('/').nth(1).is_some_and(|id| jobs.contains(id));
+            self.status.sent.retain(|key, at| now < plus(*at, KEPT_S) || lasts(key));
+        }
         let mut new = BTreeMap::<Kind, Vec<Alarm>>::new();
         for alarm in found.iter().filter(|alarm| !self.status.sent.contains_key(&alarm.key)) {
             new.entry(alarm.kind).or_default().push(alarm.clone());
@@ -197,15 +229,12 @@ impl Watch {
 
     /// Silence tells the monitor what no alarm can. A laptop's heartbeat would hide that its machine is gone.
     async fn may_beat(&self, host: &Host) -> Result<bool, ApiError> {
-        for organisation in host.sync_problems().into_keys() {
-            if let Some(engine) = host.teams().engine(organisation)
-                && engine.publisher().await.is_some()
-            {
+        for engine in [vec![Arc::clone(host.teams().own())], host.teams().engines()].concat() {
+            if !overdue::can_publish(&engine).await? {
                 return Ok(false);
             }
         }
-        let publishes = !host.failing_jobs().iter().any(|job| job == "publisher");
-        Ok(publishes && self.status.alarm_problem.is_none() && machine::managed(host).await?.is_empty())
+        Ok(self.status.alarm_problem.is_none() && machine::managed(host).await?.is_empty())
     }
 
     async fn save(&mut self, own: &Engine) -> Result<(), ApiError> {

@@ -3,10 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use contract::program::Publishing;
+use contract::overdue::Cause;
 use contract::upcoming::BlockedBy;
 use contract::{ApiError, Origin, Tag};
-use domain::account::Health;
 use domain::id::{AccountId, PostId};
 use domain::job::plus;
 use domain::post::{Post, PostStatus};
@@ -15,8 +14,9 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use store::{Order, PostFilter};
 
+use super::BATCH;
 use super::naming::named;
-use super::{BATCH, team};
+use super::overdue::Situation;
 use crate::engine::{Engine, Shared};
 use crate::errors::storage;
 use crate::ports::{Notice, NoticeKind, Opens};
@@ -36,6 +36,7 @@ pub struct BlockedPost {
     pub post: Post,
     pub due_at: Timestamp,
     pub by: BlockedBy,
+    pub sentence: String,
 }
 
 /// The blocked posts that Today lists, earliest first. An edited post is listed however far away its time is.
@@ -69,36 +70,37 @@ async fn find(engine: &Engine, edits_until: Option<Timestamp>, until: Timestamp)
             true if post.sign_off.is_none() && post.id.is_automated() => None,
             true if post.status == PostStatus::InReview && !post.is_signed() => Some(BlockedBy::Edit),
             true if due_at <= soon => Some(BlockedBy::Approval),
-            _ => stopped_by,
+            _ => stopped_by.as_ref().map(|(by, _)| *by),
         };
-        found.extend(by.map(|by| BlockedPost { post, due_at, by }));
+        let Some(by) = by else { continue };
+        let precise = stopped_by.filter(|(stopped, _)| *stopped == by).and_then(|(_, sentence)| sentence);
+        let sentence = precise.unwrap_or_else(|| engine.texts().publisher.blocked(by).to_owned());
+        found.push(BlockedPost { post, due_at, by, sentence });
     }
     found.sort_by_key(|one| one.due_at);
     Ok(found)
 }
 
+/// With a sentence, if one is more precise than the usual.
+type Obstacle = (BlockedBy, Option<String>);
+
 /// Posts with a delivery due by `until` that its account, the vault or a pause keeps back.
-async fn stopped(engine: &Engine, until: Timestamp) -> Result<BTreeMap<PostId, Option<BlockedBy>>, ApiError> {
-    let publishing = engine.publishing();
-    // a restore has its own notice, and its posts may be published already
-    let paused = matches!(publishing, Publishing::Paused { .. } | Publishing::ClockJumped { .. })
-        && super::restored::pending(engine).await?.is_none();
-    let locked = publishing == Publishing::Running && engine.vault.state().needs_opening();
-    let accounts = engine.accounts().await?;
-    let has_plugins = accounts.values().any(|account| account.network.is_plugin());
-    let published_here = if paused || locked || has_plugins { team::accounts(engine).await } else { None };
+async fn stopped(engine: &Engine, until: Timestamp) -> Result<BTreeMap<PostId, Option<Obstacle>>, ApiError> {
+    let situation = Situation::read(engine).await?;
     let mut causes = BTreeMap::new();
-    for (id, account) in accounts {
-        let here = published_here.as_ref().is_none_or(|here| here.contains(&id));
-        if account.removed || matches!(account.health, Health::ReconnectNeeded { .. }) {
-            causes.insert(id, BlockedBy::Account);
-        } else if here && engine.plugin_problem(&account).await.is_some() {
-            causes.insert(id, BlockedBy::Plugin);
-        } else if here && paused {
-            causes.insert(id, BlockedBy::Pause);
-        } else if here && locked && !account.is_by_hand() {
-            causes.insert(id, BlockedBy::Vault);
-        }
+    for (&id, account) in &situation.accounts {
+        let is_locked = engine.vault.state().needs_opening() && !account.is_by_hand();
+        let obstacle = match situation.obstacle(engine, account, situation.is_here(id)).await {
+            Some(Cause::AccountRefused) => (BlockedBy::Account, situation.refusal(engine, id)),
+            Some(Cause::AccountDisconnected) => (BlockedBy::Account, None),
+            Some(Cause::Plugin) => (BlockedBy::Plugin, None),
+            Some(Cause::Paused) => (BlockedBy::Pause, None),
+            Some(Cause::Clock) => (BlockedBy::Pause, Some(engine.texts().overdue.clock().to_owned())),
+            Some(Cause::VaultLocked | Cause::NotRunning) if is_locked => (BlockedBy::Vault, None),
+            // a restore has its own notice, and the rest may pass before the post is due
+            _ => continue,
+        };
+        causes.insert(id, obstacle);
     }
     if causes.is_empty() {
         return Ok(BTreeMap::new());
@@ -106,7 +108,7 @@ async fn stopped(engine: &Engine, until: Timestamp) -> Result<BTreeMap<PostId, O
     let accounts: BTreeSet<AccountId> = causes.keys().copied().collect();
     let jobs = engine.store.jobs_to_look_at(Some(&accounts), until, BATCH).await.map_err(|error| storage(&error))?;
     let waiting = jobs.into_iter().filter(|job| job.state.before_send());
-    Ok(waiting.map(|job| (job.post, causes.get(&job.account).copied())).collect())
+    Ok(waiting.map(|job| (job.post, causes.get(&job.account).cloned())).collect())
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -169,14 +171,14 @@ fn notify(engine: &Engine, posts: &[&BlockedPost], stage: Stage) {
     let (title, body, opens) = match posts {
         [] => return,
         _ if !settings.notify_trouble => return,
-        [BlockedPost { post, due_at, by }] => {
+        [BlockedPost { post, due_at, sentence, .. }] => {
             let local = TimeZone::get(&engine.zone()).unwrap_or(TimeZone::UTC).to_datetime(*due_at);
             let title = match stage {
                 Stage::Soon => t.blocked_soon(&settings.time_format.show(local.time())),
                 Stage::Due => t.blocked_due().to_owned(),
             };
             let opens = Opens::Post { post: post.id, job: None, seen: None };
-            (title, named(engine, post, engine.texts().publisher.blocked(*by).to_owned()), opens)
+            (title, named(engine, post, sentence.clone()), opens)
         }
         many => {
             let title =

@@ -3,6 +3,7 @@
 //! One process publishes for a profile, held by a file lock; the fence in every job protects the database should that
 //! lock ever lie. Nothing here decides what may be sent: each step is a mutation, and the rulebook says yes or no.
 
+mod account;
 pub mod ask;
 pub(crate) mod attachments;
 pub mod blocked;
@@ -15,24 +16,27 @@ pub(crate) mod files;
 mod follow_up;
 mod hand;
 mod input;
-mod late;
+mod kind;
 mod locked;
 mod look_up;
 pub(crate) mod naming;
 pub(crate) mod notices;
 mod once;
 mod outcome;
+pub mod overdue;
 mod recheck;
 pub mod remote_scheduling;
 mod replace;
 mod repost;
 pub mod restored;
+mod rounds;
 mod sentences;
 mod similar;
 mod skew;
 pub mod take_down;
 pub mod team;
 mod temporary;
+mod ticket;
 mod unconfirmed;
 mod watch;
 
@@ -137,6 +141,7 @@ pub(crate) type SharedRunning = Arc<Mutex<Running>>;
 pub(crate) struct State {
     running: SharedRunning,
     skew: Skew,
+    signal: overdue::Signal,
     rechecks: recheck::Rechecks,
     /// No tick has finished yet.
     first: bool,
@@ -147,25 +152,25 @@ impl State {
     pub(crate) fn new(engine: &Engine) -> Self {
         let (running, (now, uptime)) = (SharedRunning::default(), engine.ports.clock.both());
         lock(&running).watch.look(now, uptime);
-        Self { running, skew: Skew::default(), rechecks: recheck::Rechecks::default(), first: true }
+        let signal = overdue::Signal::new(engine);
+        Self { running, skew: Skew::default(), signal, rechecks: recheck::Rechecks::default(), first: true }
     }
 }
 
 /// Publishes until it is aborted.
 pub(crate) async fn run(engine: &Shared, state: &mut State) {
-    let State { running, skew, rechecks, first } = state;
+    let State { running, skew, signal, rechecks, first } = state;
     let mut looked = Duration::ZERO;
     loop {
-        if let Some(by_s) = skew.look(engine).await {
-            pause_for_clock(engine, by_s).await;
-        }
+        skew.look(engine).await;
         let (now, uptime) = engine.ports.clock.both();
         let seen = lock(running).watch.look(now, uptime);
         match seen {
             Seen::Steady => {}
             Seen::Resumed { slept } => tracing::info!(slept_s = slept.as_secs(), "the machine was asleep"),
-            Seen::Jumped { by_s } => pause_for_clock(engine, by_s).await,
+            Seen::Jumped { by_s } => skew.jumped(engine, by_s),
         }
+        signal.update(engine);
         let early = SHORTEST.saturating_sub(uptime.saturating_sub(looked));
         if !early.is_zero() {
             // with every news at the clock, so that nobody resumes under one that is about to pause it
@@ -176,10 +181,12 @@ pub(crate) async fn run(engine: &Shared, state: &mut State) {
         let next = match tick(engine, running, *first).await {
             Ok(next) => {
                 *first = false;
+                rounds::finished(engine, lock(running).in_flight.is_empty());
                 next
             }
             Err(error) => {
                 tracing::warn!(error.code = ?error.code, detail = error.detail.as_deref(), "a tick failed");
+                overdue::note_failure(engine);
                 None
             }
         };
@@ -199,13 +206,6 @@ async fn sleep_or_news(engine: &Engine, time: Duration) {
 
 fn until(now: Timestamp, at: Timestamp) -> Duration {
     at.duration_since(now).try_into().unwrap_or(Duration::ZERO)
-}
-
-async fn pause_for_clock(engine: &Shared, by_s: i64) {
-    if engine.pause_for_clock(by_s) {
-        tracing::warn!(by_s, "the clock is in doubt: publishing pauses");
-        notices::clock_jumped(engine, by_s);
-    }
 }
 
 /// One look at everything that is open; answers when to look again.
@@ -318,6 +318,10 @@ async fn waiting(engine: &Shared, running: &SharedRunning, mut job: Job, moment:
     }
     let begun = job.begun();
     if !begun && now > job.latest_start() {
+        // a restored server may have forgotten that this computer sent it
+        if restored::stop_if_repeated(engine, &job).await.unwrap_or(false) {
+            return None;
+        }
         let unapproved = team::waits_for_approval(engine, &job).await;
         let is_early = Box::pin(repost::is_early(engine, &job)).await;
         let reason = match (closed, &job.reason) {
@@ -459,6 +463,7 @@ async fn step_with(engine: &Engine, mutation: Mutation, note: Note) -> Option<Jo
         }
         Err(error) => {
             tracing::warn!(step = mutation.name(), error.code = ?error.code, "a step could not be written");
+            overdue::note_failure(engine);
             None
         }
     }

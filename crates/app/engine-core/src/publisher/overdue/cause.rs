@@ -1,0 +1,237 @@
+//! Chooses a delivery's cause. What is in its way now counts before the result of its last attempt.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
+
+use contract::ApiError;
+use contract::overdue::Cause;
+use contract::program::{Language, Publishing};
+use domain::account::{Account, Health};
+use domain::id::{AccountId, PostId};
+use domain::job::{Job, JobState, Reason};
+use domain::post::Post;
+
+use super::{Delivery, stopped};
+use crate::engine::Engine;
+use crate::errors::storage;
+use crate::lines::Accounts;
+use crate::publisher::{deliver, repost, team};
+use crate::texts::{OverdueTexts, texts};
+
+/// How the details of [`Reason::NeverSent`] that name a cause begin, in every language. Older versions couldn't read a new kind of reason.
+static DETAILS: LazyLock<BTreeMap<&'static str, Cause>> = LazyLock::new(|| {
+    let mut details = BTreeMap::new();
+    for t in Language::offered().map(texts) {
+        let vault = [
+            t.vault.missing(),
+            t.vault.locked(),
+            t.vault.keyring_asked(),
+            t.vault.keyring_locked(),
+            t.vault.keyring_denied(),
+            t.vault.keyring_unavailable(),
+            t.vault.key_missing(),
+            t.vault.wrong_key(),
+        ];
+        details.extend(vault.map(|detail| (detail, Cause::VaultLocked)));
+        details.insert(t.publisher.team_server_unreachable(), Cause::TeamServerAbsent);
+        details.insert(t.publisher.team_server_slow(), Cause::TeamServerSlow);
+        details.insert(t.publisher.account_refused(), Cause::AccountRefused);
+        details.insert(t.publisher.asleep(), Cause::NotRunning);
+    }
+    details
+});
+
+/// What holds for all of a workspace's deliveries at one moment.
+#[derive(Debug)]
+pub(crate) struct Situation {
+    pub accounts: Accounts,
+    /// This computer has a share in the workspace's publishing.
+    pub(super) publishes: bool,
+    /// The servers' own words about the accounts that they refuse.
+    refusals: BTreeMap<AccountId, String>,
+    /// `None`: all accounts.
+    here: Option<BTreeSet<AccountId>>,
+    program: Option<Cause>,
+    team_server: Option<Cause>,
+}
+
+impl Situation {
+    #[boxed::boxed]
+    pub(crate) async fn read(engine: &Engine) -> Result<Self, ApiError> {
+        let (accounts, here) = (engine.accounts().await?, team::accounts(engine).await);
+        let mut refusals = BTreeMap::new();
+        if accounts.values().any(|account| account.health != Health::Healthy) {
+            let known = engine.refusals().await?;
+            refusals.extend(accounts.values().filter_map(|account| Some((account.id, known.of(account)?))));
+        }
+        let publishes = here.as_ref().is_none_or(|here| !here.is_empty()) || engine.publisher().await.is_some();
+        let (program, team_server) = (stopped::by_program(engine).await?, stopped::by_team_server(engine).await);
+        Ok(Self { accounts, publishes, refusals, here, program, team_server })
+    }
+
+    pub(crate) fn stopped(&self) -> Option<Cause> {
+        self.program.or(self.team_server)
+    }
+
+    pub(crate) fn is_here(&self, account: AccountId) -> bool {
+        self.here.as_ref().is_none_or(|here| here.contains(&account))
+    }
+
+    /// What keeps back all of the account's deliveries. `is_here`: this computer makes them.
+    pub(crate) async fn obstacle(&self, engine: &Engine, account: &Account, is_here: bool) -> Option<Cause> {
+        if account.removed || matches!(account.health, Health::ReconnectNeeded { .. }) {
+            Some(self.of_login(account))
+        } else if !is_here {
+            None
+        } else if account.is_by_hand() {
+            self.program.filter(|cause| *cause != Cause::VaultLocked)
+        } else if engine.plugin_problem(account).await.is_some() {
+            Some(Cause::Plugin)
+        } else {
+            self.stopped()
+        }
+    }
+
+    pub(super) async fn explain(&self, engine: &Engine, jobs: Vec<Job>) -> Result<Vec<Delivery>, ApiError> {
+        let ids: Vec<PostId> = jobs.iter().map(|job| job.post).collect();
+        let posts = engine.store.posts(&ids).await.map_err(|error| storage(&error))?;
+        let files = posts.values().flat_map(|post| post.draft.images()).collect();
+        let board = if jobs.iter().any(|job| job.state.is_open()) { engine.board_for(&files).await? } else { None };
+        let mut deliveries = Vec::new();
+        for job in jobs {
+            let Some((post, account)) = posts.get(&job.post).zip(self.accounts.get(&job.account)) else { continue };
+            let cause = match job.state {
+                JobState::Published | JobState::Cancelled | JobState::Skipped => continue,
+                JobState::Held => Cause::Held,
+                JobState::Handed => Cause::Manual,
+                JobState::Unsure => Cause::Unconfirmed,
+                JobState::Refused => self.of_reason(&job, account).unwrap_or(Cause::Rejected),
+                JobState::Missed => self.of_reason(&job, account).unwrap_or_else(|| match engine.publishing() {
+                    Publishing::Paused { since } if since <= job.latest_start() => Cause::Paused,
+                    _ => Cause::NotRunning,
+                }),
+                _ if job.remote_copy.is_some() => Cause::AtScheduler,
+                _ if !job.has_ticket() && !deliver::is_signed(post, &job) => Cause::Edited,
+                _ if !job.begun() && board.as_ref().is_some_and(|board| !board.lets_go(post, &self.accounts)) => {
+                    Cause::AwaitingApproval
+                }
+                _ => self.of_waiting(engine, &job, post, account).await,
+            };
+            deliveries.push(Delivery { job, post: post.clone(), cause });
+        }
+        Ok(deliveries)
+    }
+
+    /// For a delivery that is signed off and approved.
+    async fn of_waiting(&self, engine: &Engine, job: &Job, post: &Post, account: &Account) -> Cause {
+        let scheduled_it = post.sign_off.as_ref().is_some_and(|sign_off| sign_off.by == engine.person);
+        let is_here = self.is_here(account.id) || (account.is_by_hand() && scheduled_it);
+        // these would show in the present state if they still applied
+        let is_past = |cause: &Cause| {
+            use Cause::{AwaitingApproval, Edited, Held, NotRunning, Plugin, VaultLocked};
+            matches!(cause, Edited | AwaitingApproval | Held | NotRunning)
+                || (is_here && matches!(cause, Plugin | VaultLocked))
+                || job.reason == Some(Reason::AccountUnavailable)
+        };
+        let last = self.of_reason(job, account).filter(|cause| !is_past(cause));
+        match self.obstacle(engine, account, is_here).await {
+            // a sync that times out looks like an absent server
+            Some(Cause::TeamServerAbsent) if last == Some(Cause::TeamServerSlow) => return Cause::TeamServerSlow,
+            // only the computer that was refused keeps the refusal
+            Some(Cause::AccountDisconnected) if last == Some(Cause::AccountRefused) => return Cause::AccountRefused,
+            Some(cause) => return cause,
+            None => {}
+        }
+        let is_early = Box::pin(repost::is_early(engine, job)).await;
+        match (job.state, last) {
+            _ if account.is_by_hand() => Cause::Manual,
+            _ if is_early => Cause::OriginalNotOut,
+            (JobState::Reconciling, _) => Cause::Unconfirmed,
+            (_, Some(cause)) => cause,
+            _ if !is_here => Cause::OtherComputer,
+            (JobState::Scheduled, None) => Cause::Queued,
+            _ => Cause::Sending,
+        }
+    }
+
+    fn of_reason(&self, job: &Job, account: &Account) -> Option<Cause> {
+        Some(match job.reason.as_ref()? {
+            Reason::NeverSent { detail } => DETAILS
+                .iter()
+                .find(|(start, _)| detail.starts_with(**start))
+                .map_or(Cause::Offline, |(_, cause)| *cause),
+            Reason::ReconnectNeeded | Reason::AccountUnavailable => self.of_login(account),
+            Reason::RefusedByNetwork { status: 401 | 403, .. } if self.refusals.contains_key(&account.id) => {
+                Cause::AccountRefused
+            }
+            Reason::BreaksRules { .. } if job.state == JobState::Missed && job.post.is_repost() => {
+                Cause::OriginalNotOut
+            }
+            Reason::RefusedByNetwork { .. } | Reason::BreaksRules { .. } => Cause::Rejected,
+            Reason::AnswerLost { .. } | Reason::NotFoundAfterwards => Cause::Unconfirmed,
+            Reason::RateLimited { .. } => Cause::RateLimited,
+            Reason::ChangedAfterSignOff => Cause::Edited,
+            Reason::NotApproved => Cause::AwaitingApproval,
+            Reason::Plugin { .. } => Cause::Plugin,
+            Reason::MediaMissing => Cause::MediaMissing,
+            Reason::OnHold => Cause::Held,
+            Reason::NobodyPublishing | Reason::Interrupted | Reason::ByPerson => return None,
+        })
+    }
+
+    fn of_login(&self, account: &Account) -> Cause {
+        let is_refused = !account.removed && self.refusals.contains_key(&account.id);
+        if is_refused { Cause::AccountRefused } else { Cause::AccountDisconnected }
+    }
+
+    /// The server's reason for refusing the account, as a sentence.
+    pub(crate) fn refusal(&self, engine: &Engine, account: AccountId) -> Option<String> {
+        self.refusals.get(&account).map(|words| engine.texts().overdue.refused_with(words))
+    }
+
+    /// The cause with its details, which may quote the network.
+    pub(crate) fn sentence(&self, engine: &Engine, one: &Delivery, account: &Account) -> String {
+        let (t, job) = (engine.texts(), &one.job);
+        match (one.cause, &job.reason, self.refusal(engine, account.id)) {
+            (Cause::AccountRefused, _, Some(refusal)) if !job.begun() => refusal,
+            _ if !job.state.is_open() && job.state != JobState::Held => t.publisher.trouble(job, account),
+            (Cause::Offline | Cause::AccountRefused, Some(reason), _)
+            | (Cause::Plugin, Some(reason @ Reason::Plugin { .. }), _) => t.publisher.why(reason),
+            (cause, ..) => t.overdue.cause(cause).to_owned(),
+        }
+    }
+}
+
+impl OverdueTexts {
+    /// Why a delivery waits. It has nothing that the user wrote or named.
+    pub(crate) fn cause(self, cause: Cause) -> &'static str {
+        let publisher = self.root().publisher;
+        match cause {
+            Cause::Paused => publisher.blocked_by_pause(),
+            Cause::Clock => self.clock(),
+            Cause::Restored => self.restored(),
+            Cause::VaultLocked => publisher.blocked_by_vault(),
+            Cause::NotRunning => self.not_running(),
+            Cause::Failing => self.failing(),
+            Cause::Offline => self.offline(),
+            Cause::TeamServerAbsent => self.team_server_absent(),
+            Cause::TeamServerSlow => self.team_server_slow(),
+            Cause::TeamSync => self.team_sync(),
+            Cause::AccountRefused | Cause::Rejected => self.refused(),
+            Cause::AccountDisconnected => publisher.reason_disconnected(),
+            Cause::Plugin => self.root().plugin_accounts.blocked(),
+            Cause::AwaitingApproval => publisher.blocked_by_approval(),
+            Cause::Edited => publisher.blocked_by_edit(),
+            Cause::Held => publisher.reason_on_hold(),
+            Cause::RateLimited => publisher.reason_rate_limit(),
+            Cause::MediaMissing => publisher.file_missing(),
+            Cause::Unconfirmed => self.unconfirmed(),
+            Cause::Manual => self.manual(),
+            Cause::OriginalNotOut => self.root().reposts.waits(),
+            Cause::AtScheduler => self.at_scheduler(),
+            Cause::OtherComputer => self.other_computer(),
+            Cause::Queued => self.queued(),
+            _ => self.sending(),
+        }
+    }
+}

@@ -1,0 +1,16 @@
+clock = Die Veröffentlichung ist pausiert, weil die Uhr dieses Computers womöglich falsch geht.
+restored = Die Veröffentlichung ist pausiert, bis Sie die Wiederherstellung bestätigen.
+not-running = Sendoff läuft nicht.
+failing = Die Veröffentlichung schlägt auf diesem Computer wiederholt fehl. Prüfen Sie den freien Speicherplatz und das Protokoll.
+offline = Der letzte Versuch hat das Netzwerk nicht erreicht.
+team-server-absent = Der Teamserver ist nicht erreichbar.
+team-server-slow = Der Teamserver antwortet zu langsam.
+team-sync = Dieser Computer kann sich nicht mit dem Teamserver synchronisieren.
+refused = Das Netzwerk hat den Beitrag abgelehnt.
+refused-with = Nichts wurde veröffentlicht, weil das Netzwerk dieses Konto ablehnt: { $words }
+unconfirmed = Sendoff prüft, ob der Beitrag angekommen ist.
+manual = Der Beitrag muss manuell veröffentlicht werden.
+at-scheduler = Das Netzwerk oder der Dienst hat die Veröffentlichung noch nicht bestätigt.
+other-computer = Ein anderer Computer sendet den Beitrag und hat sich noch nicht gemeldet.
+queued = Der Beitrag wartet, bis er auf diesem Konto an der Reihe ist.
+sending = Der Beitrag wird gerade gesendet.

@@ -1,0 +1,16 @@
+clock = Los envíos están en pausa porque el reloj de este dispositivo puede estar mal.
+restored = Los envíos están en pausa hasta que confirmes la restauración.
+not-running = Sendoff no se está ejecutando.
+failing = Los envíos siguen fallando en este dispositivo. Revisa el espacio libre y el registro.
+offline = El último intento no llegó a la red.
+team-server-absent = No se puede conectar con el servidor del equipo.
+team-server-slow = El servidor del equipo tarda demasiado en responder.
+team-sync = Este dispositivo no puede sincronizarse con el servidor del equipo.
+refused = La red la rechazó.
+refused-with = No se publicó nada porque la red rechaza esta cuenta: { $words }
+unconfirmed = Sendoff está comprobando si llegó.
+manual = Hay que publicarla manualmente.
+at-scheduler = La red o el servicio aún no confirmó la publicación.
+other-computer = La envía otro dispositivo, que aún no ha respondido.
+queued = Espera su turno en esta cuenta.
+sending = Se está enviando.

@@ -1,0 +1,16 @@
+clock = La publication est en pause, car l’horloge de cet ordinateur semble déréglée.
+restored = La publication est en pause jusqu’à ce que vous confirmiez la restauration.
+not-running = Sendoff n’est pas lancé.
+failing = La publication échoue sans cesse sur cet ordinateur. Vérifiez l’espace disque et le journal.
+offline = La dernière tentative n’a pas atteint le réseau.
+team-server-absent = Le serveur d’équipe est injoignable.
+team-server-slow = Le serveur d’équipe répond trop lentement.
+team-sync = Cet ordinateur ne peut pas se synchroniser avec le serveur d’équipe.
+refused = Le réseau l’a refusée.
+refused-with = Rien n’a été publié, car le réseau refuse ce compte : { $words }
+unconfirmed = Sendoff vérifie si elle est arrivée.
+manual = Elle doit être publiée manuellement.
+at-scheduler = Le réseau ou le service n’a pas encore confirmé la publication.
+other-computer = Un autre ordinateur l’envoie et n’a pas encore répondu.
+queued = Elle attend son tour sur ce compte.
+sending = L’envoi est en cours.

@@ -1,0 +1,16 @@
+clock = A publicação está pausada porque o relógio deste computador pode estar errado.
+restored = A publicação está pausada até você confirmar a restauração.
+not-running = O Sendoff não está em execução.
+failing = A publicação continua falhando neste computador. Confira o espaço em disco e o log.
+offline = A última tentativa não chegou à rede.
+team-server-absent = Não é possível acessar o servidor da equipe.
+team-server-slow = O servidor da equipe demora demais para responder.
+team-sync = Este computador não consegue sincronizar com o servidor da equipe.
+refused = A rede recusou o envio.
+refused-with = Nada foi publicado porque a rede recusa esta conta: { $words }
+unconfirmed = O Sendoff está verificando se o envio chegou.
+manual = É preciso publicar manualmente.
+at-scheduler = A rede ou o serviço ainda não confirmou a publicação.
+other-computer = Outro computador faz o envio e ainda não respondeu.
+queued = Aguardando a vez nesta conta.
+sending = O envio está em andamento.
