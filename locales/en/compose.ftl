@@ -94,6 +94,9 @@ version-of = { $name }’s version
 version-last = The later version
 version-theirs-was = The earlier version
 version-now = Current version
+# $time (String)
+due-soon = Due at { $time }.
+due-passed = Its time has passed.
 in-review = This post was edited. It won’t go out until the changes are confirmed.
 on-hold = On hold. It keeps its scheduled time but won’t go out until you resume it.
 locked-publishing = This post is being published and can’t be edited.

@@ -61,6 +61,9 @@ fn an_edited_post_stays_scheduled_and_quitting_warns_of_it() {
     window.type_keys("!");
     window.see("Leaving the editor confirms your changes");
     assert_eq!(top(), before, "no notice pushes the text down");
+    let clear = "const box = name => document.querySelector(name).getBoundingClientRect(); \
+                 return box('.toasts').bottom <= box('.compose-foot').top";
+    assert_eq!(window.script(clear, &[]), true, "no toast covers the warning");
     assert!(!window.text().contains("In review"), "she has no team");
     look_at(&window, "edited");
     window.show("#/", ".today-main");

@@ -21,7 +21,10 @@ const TOPICS: &[(&str, &[&str])] = &[
     ("Writing", &["snippets", "contacts", "people", "hashtags", "emoji", "cards", "short_links", "language"]),
     ("Calendar and queues", &["calendar", "entries", "queues", "series", "zones", "campaigns", "instagram_grid"]),
     ("Ideas", &["ideas"]),
-    ("Publishing", &["publishing", "upcoming", "edits", "reposts", "remote_scheduling", "alarms", "stay_awake"]),
+    (
+        "Publishing",
+        &["publishing", "upcoming", "overdue", "edits", "reposts", "remote_scheduling", "alarms", "stay_awake"],
+    ),
     ("Import and export", &["import", "service_import", "export", "transfers"]),
     ("Library and cards", &["library", "photos", "image_cards", "attachments", "pictures"]),
     ("Videos", &["videos", "video_editor", "playback"]),

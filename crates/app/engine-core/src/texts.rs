@@ -20,6 +20,7 @@ locale::texts! {
     listening,
     machine,
     notices,
+    overdue,
     plugin_accounts,
     proxy,
     publisher,

@@ -26,7 +26,10 @@ const FEATURES: Features = Features {
         ("backups", |host, _| engine_backup::run(host.clone())),
         ("alarms", |host, _| engine_core::alarms::run(host.clone(), |call| call.handle(GetBackupStatus {}))),
     ],
-    workspace_jobs: &[("automations", |host, engine| engine_automations::keep(Arc::clone(engine), host.clone()))],
+    workspace_jobs: &[
+        ("automations", |host, engine| engine_automations::keep(Arc::clone(engine), host.clone())),
+        ("blocked_posts", |_, engine| engine_core::publisher::overdue::watch(engine)),
+    ],
     publishing_jobs: &[
         ("trends", |_, engine| engine_insights::trends::watch(Arc::clone(engine))),
         ("listening", |_, engine| engine_insights::listening::watch(engine)),
@@ -94,8 +97,15 @@ impl Host {
         engine_assistant::tools::use_week_tool(&self.0, tool, arguments)
     }
 
+    /// Only for tests. See [`engine_core::host::Host::publisher_round`].
+    #[doc(hidden)]
+    pub fn publisher_round(&self) -> BoxFuture<'_, ()> {
+        self.0.publisher_round()
+    }
+
     forward! { Host:
         fn publishing() -> Publishing;
+        fn has_overdue() -> BoxFuture<'_, bool>;
         fn vault() -> VaultState;
         fn pause(paused: bool) -> BoxFuture<'_, Result<(), ApiError>>;
         fn events() -> broadcast::Receiver<Event>;

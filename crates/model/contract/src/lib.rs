@@ -53,6 +53,7 @@ pub mod model_setup;
 pub mod models;
 pub mod network;
 pub mod organisation_apps;
+pub mod overdue;
 pub mod owners;
 pub mod people;
 pub mod personas;

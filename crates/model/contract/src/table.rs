@@ -165,6 +165,7 @@ macro_rules! commands {
             models::ClearSentPrompts => (), "clear_sent_prompts", Writes[Assistant];
             // posts
             posts::GetToday => posts::Today, "get_today", Reads[Program, Vault, Posts, Jobs, Accounts, Personas, Comments];
+            overdue::ListOverdue => overdue::Overdue, "list_overdue", Reads[Program, Vault, Posts, Jobs, Accounts, Personas, Team];
             upcoming::GetUpcoming => upcoming::Upcoming, "get_upcoming", Reads[Program, Posts, Jobs, Accounts];
             posts::ListPosts => posts::Page, "list_posts", Reads[Posts, Jobs, Comments];
             posts::FindPosts => Vec<posts::Hit>, "find_posts", Reads[Posts, Jobs, Comments];
@@ -387,6 +388,7 @@ macro_rules! commands {
             image_cards::SplitIntoSlides => image_cards::Slides, "split_into_slides", Writes[];
             image_cards::MakeCarousel => image_cards::CarouselMade, "make_carousel", Writes[Media, Documents, Posts];
             image_cards::FindCards => Vec<image_cards::FoundCard>, "find_cards", Reads[Documents, Media];
+            image_cards::GetFileTexts => image_cards::FileTexts, "get_file_texts", Reads[Documents, Media];
             image_cards::ListOutdatedCards => Vec<image_cards::OutdatedCard>, "list_outdated_cards", Reads[Documents, Media, Personas];
             library::EditMedia => program::Saved, "edit_media", Writes[Media];
             library::FileMedia => program::Saved, "file_media", Writes[Media];

@@ -404,7 +404,7 @@ pub fn Editor(props: &Props) -> Html {
                     if !locked { <JoinOffer sheet={sheet.clone()} accounts={joinable(&draft, layer, &targets)} hands={hands.clone()} /> }
                     <div class="compose-foot">
                         if let Some(merge) = props.merge.clone() { <MergeReview sheet={sheet.clone()} {merge} {locked} /> }
-                        <Notices sheet={sheet.clone()} series={props.series.clone()} {signed} />
+                        <Notices sheet={sheet.clone()} series={props.series.clone()} {signed} due_at={props.schedule.as_ref().map(|schedule| schedule.at)} />
                         if let Some(taken) = (*taken).clone() { <TakenBar sheet={sheet.clone()} {taken} fresh={*fresh} {on_over} /> }
                     </div>
                 </div>

@@ -11,7 +11,7 @@ use domain::{Key, Record};
 use futures::future::BoxFuture;
 
 use super::skew::Skew;
-use super::{SharedRunning, hand, lock, outcome, pause_for_clock, team, tick};
+use super::{SharedRunning, hand, lock, outcome, team, tick};
 use crate::engine::Shared;
 use crate::errors::{storage, storage_io};
 use crate::host::Host;
@@ -52,9 +52,7 @@ impl Host {
 }
 
 async fn publish_here(engine: &Shared, post: PostId) -> Result<(), ApiError> {
-    if let Some(by_s) = Skew::default().look(engine).await {
-        pause_for_clock(engine, by_s).await;
-    }
+    Skew::default().look(engine).await;
     super::remote_scheduling::follow_now(engine).await?;
     let running = SharedRunning::default();
     lock(&running).only = Some(post);

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use contract::calendar::{Calendar, CalendarDay, GetCalendar};
 use contract::posts::{
-    CountPosts, DayCount, Filter, FindPosts, GetPost, GetToday, Hit, Label, ListLabels, ListPosts, Page, PostLine,
-    PostView, SnippetPart, Today, Trouble,
+    CountPosts, DayCount, Filter, FindPosts, GetPost, GetToday, Hit, Label, ListLabels, ListPosts, Page, PostView,
+    SnippetPart, Today,
 };
 use contract::{ApiError, Code};
 use domain::account::Health;
@@ -15,7 +15,7 @@ use domain::post::PostStatus;
 use domain::{Key, Record, Reject};
 use engine_core::dispatch::{Call, handler};
 use engine_core::errors::{internal, storage};
-use engine_core::lines::{Accounts, line, line_of};
+use engine_core::lines::line;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{Span, Timestamp};
@@ -29,7 +29,6 @@ use crate::queues::free_in_calendar;
 const DRAFTS_SHOWN: u32 = 5;
 const WAITING_SHOWN: u32 = 50;
 const HELD_SHOWN: u32 = 50;
-const TROUBLE_SHOWN: usize = 100;
 const DAYS_MAX: i32 = 366;
 /// Free times of queues are shown in months and weeks, not in longer lists.
 const SLOT_DAYS_MAX: i32 = 45;
@@ -79,7 +78,7 @@ async fn published(call: &Call, today: Date, tz: &TimeZone) -> Result<Vec<DayCou
     let times = if call.persona().is_some() {
         let filter = PostFilter { statuses: vec![PostStatus::Published], ..call.post_filter() };
         let rows = call.engine.store.posts_between(start, end, &filter).await;
-        rows.map(|rows| rows.iter().filter(|row| !row.id.is_repost()).filter_map(|row| row.due_at).collect())
+        rows.map(|rows| rows.iter().filter(|row| row.id.is_original()).filter_map(|row| row.due_at).collect())
     } else {
         call.engine.store.due_times(PostStatus::Published, start, end).await
     };
@@ -91,7 +90,7 @@ async fn published(call: &Call, today: Date, tz: &TimeZone) -> Result<Vec<DayCou
         for rows in store.posts_between(start, end, &filter).await.map_err(|error| storage(&error))?.chunks(1_000) {
             let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
             let mut jobs = store.jobs_of_posts(&ids).await.map_err(|error| storage(&error))?;
-            jobs.retain(|job| !job.post.is_repost() && (job.state == JobState::Published || job.remote().is_some()));
+            jobs.retain(|job| job.post.is_original() && (job.state == JobState::Published || job.remote().is_some()));
             let sent = rows.iter().filter(|row| jobs.iter().any(|job| job.post == row.id));
             times.extend(sent.filter_map(|row| row.due_at));
         }
@@ -102,33 +101,6 @@ async fn published(call: &Call, today: Date, tz: &TimeZone) -> Result<Vec<DayCou
     }
     let count = |day: Date| DayCount { day, posts: counts.get(&day).copied().unwrap_or(0) };
     (0..7).rev().map(|back| Ok(count(day(back)?))).collect()
-}
-
-async fn trouble(call: &Call, accounts: &Accounts) -> Result<Vec<Trouble>, ApiError> {
-    let mut trouble = Vec::new();
-    let words = call.engine.texts().publisher;
-    for state in [JobState::Unsure, JobState::Handed, JobState::Refused, JobState::Missed] {
-        let jobs = call.engine.store.jobs_in_state(state).await.map_err(|error| storage(&error))?;
-        let jobs = call.with_own_posts(jobs, |job| job.post).await?;
-        for job in jobs.into_iter().rev().take(TROUBLE_SHOWN) {
-            let Some(account) = accounts.get(&job.account) else { continue };
-            let Record::Post(post) = call.engine.record(Key::Post(job.post)).await? else { continue };
-            if post.deleted {
-                continue;
-            }
-            trouble.push(Trouble {
-                line: PostLine {
-                    networks: vec![account.network],
-                    due_at: Some(job.due_at),
-                    ..line_of(&post, accounts, Vec::new())
-                },
-                sentence: words.trouble(&job, account),
-                profile_url: account.profile.url.clone(),
-                job,
-            });
-        }
-    }
-    Ok(trouble)
 }
 
 /// Midnight of a local day.
@@ -171,9 +143,10 @@ async fn get_today(call: &Call, _: GetToday) -> Result<Today, ApiError> {
     let published = published(call, today, &tz).await?;
     let beside = call.engine.beside(&accounts).await?;
     let lines = |rows: Vec<store::PostRow>| rows.into_iter().map(|row| line(row, &beside)).collect();
+    let (trouble, late) = call.trouble_and_late().await?;
     Ok(Today {
-        trouble: trouble(call, &accounts).await?,
-        late: call.with_own_posts(call.late(&accounts).await?, |late| late.job.post).await?,
+        trouble,
+        late,
         next: next.map(|row| line(row, &beside)),
         blocked: blocked(call, &accounts).await?,
         going_out: lines(going_out),
@@ -302,6 +275,7 @@ async fn get_post(call: &Call, command: GetPost) -> Result<PostView, ApiError> {
     let jobs = store.jobs_of_post(post.id).await.map_err(|error| storage(&error))?;
     let media =
         store.media(&post.draft.images().into_iter().collect::<Vec<_>>()).await.map_err(|error| storage(&error))?;
+    let media = call.engine.described(post.scope().personas().first().copied(), media).await?;
     let signed = post.is_signed();
     let series = match &post.place {
         Some(place) => match store.record(Key::Series(place.series)).await.map_err(|error| storage(&error))? {

@@ -14,11 +14,10 @@ use engine_core::publisher::{blocked, team};
 use store::{Order, PostFilter};
 
 pub(crate) async fn blocked(call: &Call, accounts: &Accounts) -> Result<Vec<Blocked>, ApiError> {
-    let t = call.engine.texts().publisher;
     let view = |one: blocked::BlockedPost| Blocked {
         line: line_of(&one.post, accounts, Vec::new()),
         by: one.by,
-        sentence: t.blocked(one.by).to_owned(),
+        sentence: one.sentence,
     };
     Ok(blocked::listed(&call.engine)
         .await?

@@ -1,6 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use domain::id::{AccountId, JobId, PersonId, PostId};
+use domain::id::{AccountId, JobId, PersonId, PersonaId, PostId};
 use domain::job::{Job, JobState};
 use jiff::Timestamp;
 use sea_orm::entity::prelude::*;
@@ -134,6 +134,21 @@ fn open_signed_by(person: PersonId, orphans: bool, not_to: &BTreeSet<AccountId>)
 
 fn in_state(state: JobState) -> Select<row::Entity> {
     row::Entity::find().filter(row::Column::State.eq(state.wire())).order_by_asc(row::Column::DueAt)
+}
+
+fn overdue(state: Option<JobState>, now: Timestamp, persona: Option<PersonaId>, limit: u64) -> Select<row::Entity> {
+    let rows = match state {
+        Some(state) => row::Entity::find()
+            .filter(row::Column::State.eq(state.wire()))
+            .order_by_desc(row::Column::DueAt)
+            .limit(limit),
+        None => open_by_due(limit),
+    };
+    // one that has failed before its time won't go out at it either
+    let until = if matches!(state, None | Some(JobState::Held)) { micros(now) } else { i64::MAX };
+    let owned = if persona.is_some() { "AND instr(ifnull(persona, owners), ?)" } else { "" };
+    let post = format!("(SELECT NOT deleted {owned} FROM post WHERE post.id = job.post)");
+    rows.filter(row::Column::DueAt.lte(until)).filter(Expr::cust_with_values(post, persona.map(|id| id.to_string())))
 }
 
 /// The condition is that of the index `job_with_remote_copy`.
@@ -315,6 +330,22 @@ impl Store {
         self.jobs(in_state(state)).await
     }
 
+    /// Deliveries in `state`, newest first, or else the open ones, oldest first. Open and held ones count only if they are due by `now`.
+    /// Those of deleted posts are left out, and with a `persona`, those of posts that it doesn't own.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    #[boxed::boxed]
+    pub async fn overdue_jobs(
+        &self,
+        state: Option<JobState>,
+        now: Timestamp,
+        persona: Option<PersonaId>,
+        limit: u64,
+    ) -> Result<Vec<Job>, StoreError> {
+        self.jobs(overdue(state, now, persona, limit)).await
+    }
+
     async fn jobs(&self, rows: Select<row::Entity>) -> Result<Vec<Job>, StoreError> {
         rows.all(&self.readers).await?.iter().map(row::Model::record).collect()
     }
@@ -452,6 +483,8 @@ mod tests {
             (open_to(Some(&accounts)).filter(row::Column::WakeAt.lte(5)), "job_open_by_wake (wake_at"),
             (open_signed_by(ada(), true, &accounts).filter(row::Column::WakeAt.lte(5)), "job_open_by_wake (wake_at"),
             (unattended(Some(&accounts), &[]).filter(row::Column::WakeAt.lte(5)), "job_open_by_wake (wake_at"),
+            (overdue(None, now(), None, 10), "job_open_by_due (due_at<?)"),
+            (overdue(Some(JobState::Held), now(), None, 10), "job_by_state (state=? AND due_at<?)"),
             (with_remote_copy(), "job_with_remote_copy"),
             (super::in_state(JobState::Unsure), "job_by_state (state=?)"),
         ] {
