@@ -185,3 +185,23 @@ fn a_queue_is_changed_deleted_and_brought_back_and_outlives_a_restart() {
     let slots = laptop.call("next_slots", json!({ "persona": null, "accounts": [linkedin], "limit": 20 })).unwrap();
     assert_eq!(slots.as_array().unwrap().len(), 20, "one a week, for as long as it takes");
 }
+
+#[test]
+fn a_post_without_a_persona_fills_the_slot_of_its_accounts_persona() {
+    let ada = Scene::new();
+    let text = json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [ada.x] });
+    ada.call("save_persona", json!({ "persona": null, "text": text }));
+    let persona = ada.call("list_personas", json!({}))[0]["persona"]["id"].take();
+    for account in [&ada.x, &ada.linkedin] {
+        ada.save(&Scene::queue("Account", &[account], &[("12:00", &["FR"])]));
+    }
+    let mut queue = Scene::queue("Bakery", &[], &[("12:00", &["FR"])]);
+    queue["persona"] = persona.clone();
+    ada.save(&queue);
+    let next = || ada.call("next_slots", json!({ "persona": persona, "accounts": [], "limit": 1 }))[0]["at"].take();
+
+    assert_eq!(ada.queued("another account's", &ada.linkedin), "2027-03-26T11:00:00Z");
+    assert_eq!(next(), "2027-03-26T11:00:00Z");
+    assert_eq!(ada.queued("the bakery's account's", &ada.x), "2027-03-26T11:00:00Z");
+    assert_eq!(next(), "2027-04-02T10:00:00Z");
+}

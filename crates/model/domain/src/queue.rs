@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::id::{AccountId, PersonaId, QueueId};
 use crate::owners::Owners;
+use crate::people::Persona;
 use crate::schedule::{Fold, Schedule};
 
 /// A day of the week, spelled as RFC 5545 does.
@@ -86,6 +87,14 @@ impl Queue {
         let text = &self.text;
         (text.persona.is_none() || text.persona == persona)
             && (text.accounts.is_empty() || text.accounts.iter().any(|account| accounts.contains(account)))
+    }
+
+    /// Whether such a post fills a slot at its time: the queue takes it, or it goes to one of the queue's accounts.
+    /// A queue that lists no accounts has those of its persona.
+    pub fn is_filled_by(&self, persona: Option<PersonaId>, accounts: &[AccountId], personas: &[Persona]) -> bool {
+        let owner = personas.iter().find(|owner| self.text.accounts.is_empty() && Some(owner.id) == self.text.persona);
+        let own = owner.map_or(&self.text.accounts, |owner| &owner.text.accounts);
+        self.takes(persona, accounts) || own.iter().any(|account| accounts.contains(account))
     }
 
     /// Its times from `from` (included) to `to` (excluded), in order, each once. A time that a clock jumps over is the first

@@ -90,6 +90,7 @@ async fn queue_posts(call: &Call, command: QueuePosts) -> Result<PostsChanged, A
     let mut free = free_between(&call.engine, &queues, plus(now, LEAD_S), plus(now, days * DAY_S)).await?;
     let (mut times, mut left) = (BTreeMap::new(), Vec::new());
     let known = call.engine.store.posts(&posts).await.map_err(|error| storage(&error))?;
+    let personas = call.engine.store.personas().await.map_err(|error| storage(&error))?;
     for id in posts {
         let Some(post) = known.get(&id) else { continue };
         if post.deleted || post.schedule.is_some() || times.contains_key(&id) {
@@ -102,7 +103,9 @@ async fn queue_posts(call: &Call, command: QueuePosts) -> Result<PostsChanged, A
             // what cannot be scheduled leaves its time to the next one
             Some(slot) => match refusal(call, id, &PostsChange::MoveTo { when: slot.when.clone() }).await? {
                 None => {
-                    free.retain(|other| minute(other.at) != minute(slot.at) || !taking.contains(&other.queue));
+                    let is_filled = |queue: &&Queue| queue.is_filled_by(post.draft.persona, &accounts, &personas);
+                    let filled: BTreeSet<QueueId> = queues.iter().filter(is_filled).map(|queue| queue.id).collect();
+                    free.retain(|other| minute(other.at) != minute(slot.at) || !filled.contains(&other.queue));
                     times.insert(id, slot.when);
                     continue;
                 }
@@ -171,7 +174,7 @@ pub(crate) async fn free_in_calendar(
             && (filter.accounts.is_empty() || text.accounts.iter().any(|account| filter.accounts.contains(account)))
     });
     match rows {
-        Some(rows) if !queues.is_empty() => Ok(free(&queues, rows, from, to)),
+        Some(rows) if !queues.is_empty() => free(&call.engine, &queues, rows, from, to).await,
         _ => free_between(&call.engine, &queues, from, to).await,
     }
 }
@@ -192,11 +195,18 @@ async fn free_between(
     }
     let planned = PostFilter { statuses: PLANNED.to_vec(), ..PostFilter::default() };
     let rows = engine.store.posts_between(minute(from), to, &planned).await.map_err(|error| storage(&error))?;
-    Ok(free(queues, &rows, from, to))
+    free(engine, queues, &rows, from, to).await
 }
 
-/// The times of these queues from `from` to `to` at which none of these posts stands that the queue is for, by time.
-fn free(queues: &[Queue], rows: &[PostRow], from: Timestamp, to: Timestamp) -> Vec<FreeSlot> {
+/// The slots of these queues from `from` to `to` that none of these posts fills, by time.
+async fn free(
+    engine: &Engine,
+    queues: &[Queue],
+    rows: &[PostRow],
+    from: Timestamp,
+    to: Timestamp,
+) -> Result<Vec<FreeSlot>, ApiError> {
+    let personas = engine.store.personas().await.map_err(|error| storage(&error))?;
     let mut standing = BTreeMap::<Timestamp, Vec<&PostRow>>::new();
     for (due, row) in rows.iter().filter_map(|row| Some((row.due_at?, row))) {
         standing.entry(minute(due)).or_default().push(row);
@@ -205,7 +215,7 @@ fn free(queues: &[Queue], rows: &[PostRow], from: Timestamp, to: Timestamp) -> V
     for queue in queues {
         let taken = |at: Timestamp| {
             let here = standing.get(&minute(at)).into_iter().flatten();
-            here.into_iter().any(|row| queue.takes(row.persona, &row.accounts))
+            here.into_iter().any(|row| queue.is_filled_by(row.persona, &row.accounts, &personas))
         };
         slots.extend(queue.times(from, to).into_iter().filter(|time| !taken(time.at)).map(|time| FreeSlot {
             queue: queue.id,
@@ -217,7 +227,7 @@ fn free(queues: &[Queue], rows: &[PostRow], from: Timestamp, to: Timestamp) -> V
         }));
     }
     slots.sort_by_key(|slot| slot.at);
-    slots
+    Ok(slots)
 }
 
 /// The minute that an instant lies in: posts and times of queues meet by it.

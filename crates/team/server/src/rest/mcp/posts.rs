@@ -84,6 +84,7 @@ impl Agent {
             days.entry(line.due_at.map_or(from, day_of)).or_default().0.push(line);
         }
         let (start, minute) = (range.start.max(now), |at: Timestamp| at.as_second().div_euclid(60));
+        let personas = self.membership.personas(&self.app).await?;
         for record in
             self.visible(&[Key::Queue(QueueId::new(Uuid::nil())), Key::Entry(EntryId::new(Uuid::nil()))]).await?
         {
@@ -95,7 +96,7 @@ impl Agent {
                     for slot in queue.times(start, range.end.min(plus(start, SLOTS_S))) {
                         let ((posts, free), text) = (days.entry(day_of(slot.at)).or_default(), &queue.text);
                         let mut then = posts.iter().filter(|line| line.due_at.map(minute) == Some(minute(slot.at)));
-                        if !then.any(|line| queue.takes(line.persona, &line.accounts)) {
+                        if !then.any(|line| queue.is_filled_by(line.persona, &line.accounts, &personas)) {
                             free.push(json!({ "name": text.name, "persona": text.persona, "accounts": text.accounts, "at": slot.at }));
                         }
                     }
