@@ -173,3 +173,19 @@ fn a_missed_post_starts_a_rule() {
     ada.does("unlock_vault", json!({ "passphrase": ada::PASSPHRASE }));
     assert_eq!(ada.awaits(&rule, "done")["detail"], "Not sent: Rye is back.");
 }
+
+#[test]
+fn a_rule_sees_a_post_when_it_goes_out_however_long_ago_it_was_written() {
+    let ada = Solo::new();
+    let account = ada.manual_account();
+    let persona = ada.persona(&account, "autopilot");
+    let post = write(&ada, &persona, &account, "Written long ago");
+    ada.does("publish_now", json!({ "post": post, "read": ada.post(&post)["version"] }));
+    let ada = ada.restarted_after(72 * HOUR);
+    let rule =
+        ada.rule(json!({ "persona": persona, "when": { "on": "post_published" }, "steps": [{ "do": "save_idea" }] }));
+    let job = ada::jobs(&ada, post.as_str().unwrap())[0]["id"].clone();
+    ada.does("decide_job", json!({ "job": job, "decision": { "decision": "it_is_there", "url": "" } }));
+    ada.check(&rule);
+    assert_eq!(ada.runs(&rule).iter().map(|run| &run["title"]).collect::<Vec<_>>(), ["Written long ago"]);
+}

@@ -17,7 +17,7 @@ use engine_core::errors::storage as stored;
 use engine_core::lines::Accounts;
 use jiff::Timestamp;
 use serde_json::Value;
-use store::{Order, PostFilter};
+use store::PostFilter;
 
 use super::{cut, date, features, outside, storage, timing};
 
@@ -126,14 +126,14 @@ async fn posts(engine: &Engine, id: Option<DocumentId>, rule: &Automation, span:
         _ => ("published", vec![PostStatus::Published]),
     };
     let filter = PostFilter { statuses, personas: rule.persona.into_iter().collect(), ..PostFilter::default() };
-    let page = engine.store.posts_page(&filter, Order::Changed, None, if span.is_past { 1_000 } else { 300 }).await;
-    let mut rows = page.map_err(|error| stored(&error))?.rows;
+    let recent = match rule.when {
+        Trigger::PostApproved => engine.store.posts_reviewed_since(span.since, &filter).await,
+        _ => engine.store.posts_finished_since(span.since, &filter).await,
+    };
+    let mut recent = recent.map_err(|error| stored(&error))?;
     // a repost is no new material, but the user wants to hear that it failed
-    rows.retain(|row| !row.id.is_repost() || (rule.when == Trigger::PostFailed && !rule.makes_posts()));
-    // publishing doesn't count as a change of the post
-    let recent =
-        rows.iter().filter(|row| row.updated_at.max(plus(row.due_at.unwrap_or_default(), DAY_S)) >= span.since);
-    let mut recent: Vec<(PostId, String)> = recent.map(|row| (row.id, format!("{event}:{}", row.id))).collect();
+    recent.retain(|post| !post.is_repost() || (rule.when == Trigger::PostFailed && !rule.makes_posts()));
+    let mut recent: Vec<(PostId, String)> = recent.into_iter().map(|post| (post, format!("{event}:{post}"))).collect();
     if let Some(id) = id.filter(|_| !span.is_past) {
         let known = storage::known(engine, id, &recent.iter().map(|(_, key)| key).collect::<Vec<_>>()).await?;
         recent.retain(|(_, key)| !known.contains(key));

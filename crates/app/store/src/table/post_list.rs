@@ -20,6 +20,9 @@ use crate::time::{instant, micros};
 /// Covers the posts that have a time, with every column of a [`PostRow`].
 const CALENDAR: &str = "post_calendar";
 const BY_STATUS: &str = "post_by_status";
+/// By owner: the drafts, and the other posts that aren't published.
+const DRAFTS: &str = "post_drafts";
+const PENDING: &str = "post_pending";
 
 /// Which posts; empty lists and `None` mean "all".
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -51,6 +54,14 @@ impl PostFilter {
 
     /// The index for a page. The order's own index would be read to its end for a status that few posts have.
     fn index(&self, order: Order) -> &'static str {
+        if self.owner.is_some() && !self.deleted && !self.statuses.is_empty() {
+            let is_pending = |status: &PostStatus| !matches!(status, PostStatus::Draft | PostStatus::Published);
+            match order {
+                Order::Changed if self.statuses == [PostStatus::Draft] => return DRAFTS,
+                Order::DueFirst if self.statuses.iter().all(is_pending) => return PENDING,
+                _ => {}
+            }
+        }
         let is_in_order = order == Order::Changed && self.statuses.len() == 1 && self.is_by_status();
         let common = [PostStatus::Draft, PostStatus::Scheduled, PostStatus::Published];
         let are_few = !self.statuses.is_empty() && !self.statuses.iter().any(|status| common.contains(status));
@@ -202,6 +213,11 @@ impl Store {
     /// The database cannot be read.
     #[boxed::boxed]
     pub async fn posts_count(&self, filter: &PostFilter) -> Result<u64, StoreError> {
+        if *filter == (PostFilter { statuses: filter.statuses.clone(), owner: filter.owner, ..PostFilter::default() }) {
+            let mut counts = self.counts_of(filter.owner).await?;
+            counts.retain(|status, _| filter.statuses.is_empty() || filter.statuses.contains(status));
+            return Ok(counts.values().sum());
+        }
         let index = if filter.is_by_status() { BY_STATUS } else { Order::Changed.index() };
         let statement = Query::new(filter, index).count();
         let row = match self.readers.query_one_raw(statement.clone()).await.map_err(StoreError::from) {
@@ -278,7 +294,7 @@ impl Query {
         query.values.push(filter.deleted.into());
         query.and_in("p.status", filter.statuses.iter().map(|status| status.wire().to_owned()));
         query.and_in("p.persona", filter.personas.iter().map(PersonaId::to_string));
-        let time = if index == Order::DueFirst.index() { "p.due_sort" } else { "p.due_at" };
+        let time = if [PENDING, Order::DueFirst.index()].contains(&index) { "p.due_sort" } else { "p.due_at" };
         if let Some(owner) = filter.owner {
             query.of_owner(owner);
         }
@@ -327,7 +343,7 @@ impl Query {
     fn and_in(&mut self, column: &str, values: impl ExactSizeIterator<Item = String>) {
         if values.len() > 0 {
             // the plus keeps the condition a test on the index entry: it must not pick another index
-            let plus = if self.index == BY_STATUS { "" } else { "+" };
+            let plus = if [BY_STATUS, PENDING].contains(&self.index) { "" } else { "+" };
             self.and(&format!("{plus}{column} IN ({})", marks(values.len())), values.map(Value::from));
         }
     }
@@ -405,5 +421,6 @@ impl LineRow {
 mod embeddings;
 pub(crate) mod found;
 mod owned;
+mod recent;
 #[cfg(test)]
 mod tests;
