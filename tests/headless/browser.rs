@@ -16,7 +16,7 @@ use crate::ada::{self, PASSPHRASE, Program, ask};
 
 const PATIENCE: Duration = Duration::from_secs(60);
 
-fn laptop() -> Device {
+pub fn laptop() -> Device {
     let mut device = Device::new();
     let interface = device.folder().join("interface");
     fs::create_dir_all(interface.join("styles")).unwrap();
@@ -27,8 +27,8 @@ fn laptop() -> Device {
     device
 }
 
-struct Served {
-    process: Process,
+pub struct Served {
+    pub process: Process,
     port: u16,
     secret: String,
 }
@@ -56,7 +56,7 @@ impl Reply {
 }
 
 impl Served {
-    fn start(device: &Device) -> Self {
+    pub fn start(device: &Device) -> Self {
         let process = Process::start(device.command(&["serve", "--browser", "--port", "0"]));
         let url: Url = until("the link is printed", PATIENCE, || {
             let said = process.said();
@@ -268,4 +268,17 @@ fn a_missing_interface_and_a_taken_port_are_explained() {
     laptop.set("SENDOFF_INTERFACE", "no-such-folder");
     assert!(refusal(&laptop, "0").contains("cargo xtask ui"));
     assert_eq!(laptop.run(&["serve", "--port", "0"]).status.code(), Some(2));
+}
+
+#[test]
+fn idle_connections_give_way_to_the_page() {
+    let laptop = laptop();
+    let served = Served::start(&laptop);
+    let mut idle: Vec<_> = (0..64).map(|_| TcpStream::connect(("127.0.0.1", served.port)).unwrap()).collect();
+    // well before idle connections time out
+    idle[0].set_read_timeout(Some(Duration::from_secs(20))).unwrap();
+    std::thread::scope(|scope| {
+        scope.spawn(|| assert_eq!(idle[0].read(&mut [0]).unwrap(), 0, "the oldest one is closed"));
+        assert_eq!(served.get("/").status, 200);
+    });
 }

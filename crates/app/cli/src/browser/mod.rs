@@ -10,10 +10,12 @@ mod interface;
 mod links;
 mod notices;
 
+use std::collections::VecDeque;
 use std::convert::Infallible;
 use std::io;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use bridge::{Happened, Program};
@@ -31,6 +33,7 @@ use hyper_util::rt::{TokioIo, TokioTimer};
 use serde_json::json;
 use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
+use tokio::task::JoinHandle;
 
 use self::guard::Secret;
 use self::interface::Interface;
@@ -107,23 +110,37 @@ impl Server {
 
     async fn accept(self: Arc<Self>, listener: TcpListener) {
         let places = Arc::new(Semaphore::new(CONNECTIONS_MAX));
-        while let Ok(place) = Arc::clone(&places).acquire_owned().await {
+        // connections that haven't shown the secret, oldest first. They give way, so that no other program can lock the owner out
+        let mut anonymous = VecDeque::<(Arc<AtomicBool>, JoinHandle<()>)>::new();
+        loop {
             let Ok((stream, _)) = listener.accept().await else {
                 self.clock.sleep(AFTER_FAILED_ACCEPT).await;
                 continue;
             };
+            anonymous.retain(|(has_secret, task)| !has_secret.load(Ordering::Relaxed) && !task.is_finished());
+            if places.available_permits() == 0
+                && let Some((_, oldest)) = anonymous.pop_front()
+            {
+                oldest.abort();
+            }
+            let Ok(place) = Arc::clone(&places).acquire_owned().await else { return };
             // only a matter of speed
             let _ = stream.set_nodelay(true);
-            let server = Arc::clone(&self);
-            let service = service_fn(move |request| Arc::clone(&server).answer(request));
+            let has_secret = Arc::new(AtomicBool::new(false));
+            let (server, shown) = (Arc::clone(&self), Arc::clone(&has_secret));
+            let service = service_fn(move |request: Request<Incoming>| {
+                shown.fetch_or(server.secret.is_in(request.headers()), Ordering::Relaxed);
+                Arc::clone(&server).answer(request)
+            });
             // with a timer, a connection that sends no request is closed after 30 seconds
             let connection =
                 http1::Builder::new().timer(TokioTimer::new()).serve_connection(TokioIo::new(stream), service);
-            tokio::spawn(async move {
+            let task = tokio::spawn(async move {
                 // a closed tab ends its connections with an error
                 let _ = connection.await;
                 drop(place);
             });
+            anonymous.push_back((has_secret, task));
         }
     }
 
