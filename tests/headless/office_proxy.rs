@@ -101,6 +101,11 @@ fn a_post_waits_while_the_proxy_is_down_and_then_goes_through_it_once() {
         proxy.requests("")
     );
 
+    use_proxy(&laptop, &proxy, "wrong");
+    let refused = laptop.call("check_account", json!({ "account": account })).unwrap_err();
+    assert!(refused.message.contains("the proxy's address, user name and password"), "{refused:?}");
+    use_proxy(&laptop, &proxy, Tinyproxy::PASSWORD);
+
     // the assistant has clients of its own
     let model = format!("http://127.0.0.1:{}/v1", scripted::serve(|_| Response::new(401, json!({}))));
     laptop.call("connect_provider", json!({ "url": model, "key": "wrong" })).unwrap_err();

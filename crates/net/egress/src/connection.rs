@@ -78,7 +78,7 @@ impl Connection {
         if status == 407 {
             Err(EgressError::Proxy { host, problem: ProxyProblem::LoginRefused })
         } else if matches!(status, 502 | 504) || (is_page && matches!(status, 401 | 403 | 500..)) {
-            Err(EgressError::Io { host, sent: true, detail: format!("HTTP {status}, probably from the proxy") })
+            Err(EgressError::Io { host, sent: true, detail: format!("HTTP {status}, {}", crate::error::FROM_PROXY) })
         } else {
             Ok(response)
         }

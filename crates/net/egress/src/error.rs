@@ -47,6 +47,9 @@ pub enum EgressError {
     BadJson { detail: String },
 }
 
+/// Ends the detail of an error page that came over plain HTTP, where the proxy's can't be told from the server's.
+pub(crate) const FROM_PROXY: &str = "probably from the proxy";
+
 impl EgressError {
     /// Whether it is certain that no server looked at the request: it was refused here, no connection came about, or
     /// the server gave it back unread. Then, and only then, is sending it again safe whatever it does. Never true once
@@ -76,6 +79,17 @@ impl EgressError {
     #[must_use]
     pub fn is_untrusted_certificate(&self) -> bool {
         matches!(self, EgressError::Tls { detail, .. } if detail.starts_with(UNTRUSTED))
+    }
+
+    /// Whether the proxy, certainly or probably, didn't pass the request on.
+    #[must_use]
+    pub fn is_from_proxy(&self) -> bool {
+        match self {
+            EgressError::Proxy { .. } => true,
+            EgressError::Io { detail, .. } => detail.ends_with(FROM_PROXY),
+            EgressError::Redirected { source } => source.is_from_proxy(),
+            _ => false,
+        }
     }
 
     /// Whether the guard, and not the world, said no.

@@ -12,7 +12,10 @@ use crate::credential::Unreadable;
 /// What the network or the connection said: at most 2 KiB, control characters replaced, known secrets taken out. It is
 /// shown on request, always as text.
 #[derive(Clone, Default, PartialEq, Eq)]
-pub struct Detail(String);
+pub struct Detail {
+    text: String,
+    is_from_proxy: bool,
+}
 
 impl Detail {
     pub const MAX_BYTES: usize = 2048;
@@ -31,33 +34,47 @@ impl Detail {
             }
             kept.push(c);
         }
-        Self(kept.trim().to_owned())
+        Self { text: kept.trim().to_owned(), is_from_proxy: false }
+    }
+
+    /// Notes whether the proxy is to blame.
+    pub(crate) fn caused_by(self, error: &egress::EgressError) -> Self {
+        Self { is_from_proxy: error.is_from_proxy(), ..self }
+    }
+
+    /// `usual`, unless the proxy is to blame.
+    fn proxy_or(&self, usual: &'static str) -> &'static str {
+        if self.is_from_proxy {
+            "The request didn't get through the proxy. Check the proxy's address, user name and password in Settings."
+        } else {
+            usual
+        }
     }
 
     pub fn as_str(&self) -> &str {
-        &self.0
+        &self.text
     }
 
     pub fn into_string(self) -> String {
-        self.0
+        self.text
     }
 }
 
 impl fmt::Debug for Detail {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Debug::fmt(&self.0, f)
+        fmt::Debug::fmt(&self.text, f)
     }
 }
 
 impl fmt::Display for Detail {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
+        f.write_str(&self.text)
     }
 }
 
 impl From<&egress::EgressError> for Detail {
     fn from(error: &egress::EgressError) -> Self {
-        Self::new(&error.to_string(), &[])
+        Self::new(&error.to_string(), &[]).caused_by(error)
     }
 }
 
@@ -91,7 +108,7 @@ pub enum ConnectError {
     AccountNotActive { detail: Detail },
     #[error("{server} is not a {network} server. Check the address.")]
     NotThisNetwork { server: String, network: &'static str, detail: Detail },
-    #[error("{server} cannot be reached. Check the address and your connection, then try again.")]
+    #[error("{server} cannot be reached. {}", .detail.proxy_or("Check the address and your connection, then try again."))]
     Unreachable { server: String, detail: Detail },
     #[error(
         "Sendoff does not connect to {server}: it is not an https address on the public internet. If it is your own server, allow it in the settings."
@@ -134,7 +151,7 @@ pub enum ConnectError {
 #[non_exhaustive]
 pub enum CallError {
     /// No answer, or none that can be used: it may work later.
-    #[error("The network gave no usable response. Sendoff will try again.")]
+    #[error("{} Sendoff will try again.", .detail.proxy_or("The network gave no usable response."))]
     NoAnswer { detail: Detail },
     /// The egress policy said no: it will not work later either.
     #[error("Sendoff does not connect to this server. If it is your own server, allow it in the settings.")]

@@ -128,7 +128,7 @@ impl Client<'_> {
     pub async fn exchange(&self, request: Request) -> Result<Response, CallError> {
         let response = self.egress.send(request).await.map_err(|error| match self.detail(&error.to_string()) {
             detail if error.refused_here() => CallError::Blocked { detail },
-            detail => CallError::NoAnswer { detail },
+            detail => CallError::NoAnswer { detail: detail.caused_by(&error) },
         })?;
         if let (Some(noted), Some(ahead_s)) = (self.ahead_s, wire::server_ahead_s(&response, self.now)) {
             noted.store(ahead_s, Ordering::Relaxed);
