@@ -1,57 +1,77 @@
-//! Finds words and phrases in a text: a voice's banned phrases, and the words that an audience avoids.
+//! Finds words and phrases in a text, for approval rules, banned phrases and claims to avoid.
+//!
+//! A text is reduced to its *letters*: every visible character but spaces and hyphens, in one case and form. What separated two
+//! letters is their *gap*. A phrase matches where its letters do, the gaps agree, and both of its ends are the ends of words.
 
-use icu_normalizer::ComposingNormalizerBorrowed;
-use unicode_segmentation::UnicodeSegmentation as _;
+mod letters;
+mod scripts;
 
-/// A text prepared for searching. Matches are whole words (UAX #29), whatever their letter case, spacing and kind of apostrophe.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Words(Vec<String>);
+use std::ops::Range;
 
-impl Words {
-    pub fn of(text: &str) -> Self {
-        let text = ComposingNormalizerBorrowed::new_nfkc().normalize(text).to_lowercase().replace(['’', 'ʼ'], "'");
-        // "guilt-free" and "guilt free" are the same phrase
-        let is_gap = |token: &str| token.chars().all(|letter| letter.is_whitespace() || matches!(letter, '-' | '‐'));
-        Self(text.split_word_bounds().filter(|token| !is_gap(token)).map(str::to_owned).collect())
-    }
+use letters::{Gap, Letter};
+use scripts::{HANGUL_PART, Script};
 
-    pub fn contains(&self, phrase: &str) -> bool {
-        let Self(phrase) = Self::of(phrase);
-        !phrase.is_empty() && self.0.windows(phrase.len()).any(|words| words == phrase)
+/// From this length on, a word also matches with a hyphen in it: "e-mail" is "email", but "A-D" isn't "ad".
+const HYPHENATED_FROM: usize = 5;
+
+/// A text prepared for searching. Matches are whole words, however they were typed.
+#[derive(Debug, Clone, Eq)]
+pub struct Words {
+    /// The letters as one string.
+    key: String,
+    letters: Vec<Letter>,
+}
+
+impl PartialEq for Words {
+    fn eq(&self, other: &Self) -> bool {
+        self.key == other.key && self.letters.iter().zip(&other.letters).all(|(one, other)| one.gap == other.gap)
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use proptest::prelude::*;
-    use proptest::test_runner::RngSeed;
-
-    use super::Words;
-
-    #[test]
-    fn phrases_match_as_whole_words_in_any_spelling() {
-        for (text, phrase) in [
-            ("Go on, TREAT\n yourself!", "treat yourself"),
-            ("Guilt free buns", "guilt-free"),
-            ("Don’t miss it", "don't miss"),
-            ("So #cheap", "cheap"),
-            ("Das Cafe\u{301} öffnet", "café"),
-            ("今日は激安です", "激安"),
-            ("On fire🔥", "🔥"),
-        ] {
-            assert!(Words::of(text).contains(phrase), "{phrase} in {text}");
-        }
-        for (text, phrase) in [("A classic loaf", "ass"), ("Treat. Yourself", "treat yourself"), ("Rye", " - ")] {
-            assert!(!Words::of(text).contains(phrase), "{phrase} in {text}");
-        }
+impl Words {
+    pub fn of(text: &str) -> Self {
+        let letters = letters::read(text);
+        Self { key: letters.iter().map(|letter| letter.value).collect(), letters }
     }
 
-    proptest! {
-        #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
-        #[test]
-        fn a_phrase_is_found_among_any_other_lines(before in "\\PC{0,20}", phrase in "[a-zäß]{1,8}( [a-z]{1,8})?", after in "\\PC{0,20}") {
-            let text = format!("{before}\n{phrase}\n{after}");
-            prop_assert!(Words::of(&text).contains(&phrase));
-        }
+    pub fn contains(&self, phrase: &str) -> bool {
+        self.find(&Self::of(phrase)).next().is_some()
     }
+
+    /// Each match, as a range of bytes in the original text.
+    pub fn find(&self, phrase: &Self) -> impl Iterator<Item = Range<usize>> {
+        let (mut rest, mut next) = (self.key.as_str(), 0);
+        // not `match_indices`, because a match can overlap a candidate that was none
+        let candidates = std::iter::from_fn(move || {
+            let first = phrase.letters.first()?.value;
+            let (before, found) = rest.split_at(rest.find(&phrase.key)?);
+            let start = next + before.chars().count();
+            (rest, next) = (found.strip_prefix(first)?, start + 1);
+            Some(start)
+        });
+        candidates.filter_map(move |start| {
+            let (before, rest) = self.letters.split_at_checked(start)?;
+            let (found, after) = rest.split_at_checked(phrase.letters.len())?;
+            let is_match = scripts::is_whole(before, found, after) && gaps_agree(found, &phrase.letters);
+            is_match.then_some(found.first()?.source.start..found.last()?.source.end)
+        })
+    }
+}
+
+fn gaps_agree(found: &[Letter], phrase: &[Letter]) -> bool {
+    found.iter().zip(found.iter().zip(phrase).skip(1)).all(|(previous, (letter, wanted))| {
+        let scripts = (Script::of(previous.value), Script::of(letter.value));
+        // "100 %" is "100%", and a line of Japanese may break anywhere
+        if scripts.0 != scripts.1 || !matches!(scripts.0, Script::Spaced | Script::Digit | Script::Hangul) {
+            return true;
+        }
+        match (wanted.gap, letter.gap) {
+            // a Korean compound is written with or without a space
+            (Gap::None, Gap::Space) => scripts.0 == Script::Hangul && phrase.len() >= 2 * HANGUL_PART,
+            (Gap::None, Gap::Hyphen) => phrase.len() >= HYPHENATED_FROM,
+            (Gap::Space, Gap::None) => letter.in_tag || scripts.0 == Script::Hangul,
+            (Gap::Hyphen, Gap::None) => scripts.0 != Script::Digit,
+            _ => true,
+        }
+    })
 }

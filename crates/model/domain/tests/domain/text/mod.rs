@@ -11,6 +11,7 @@ mod link;
 mod mastodon;
 mod mentions;
 mod options;
+mod phrases;
 mod properties;
 mod services;
 mod short_links;
