@@ -1,6 +1,7 @@
 //! Cards: sizes, edits, templates, facts, retention and a team.
 
 mod carousels;
+mod words;
 
 use jiff::SignedDuration;
 use serde_json::{Value, json};

@@ -1,11 +1,9 @@
 //! Passages of facts beside a text: those that it draws on, and those that it contradicts.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use contract::facts::{CheckFacts, Contradiction, ContradictionKind, Passage};
-use contract::image_cards::{FindCards, FoundCard};
-use domain::id::MediaId;
+use contract::image_cards::GetFileTexts;
 use domain::post::Draft;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
@@ -15,6 +13,8 @@ use crate::backend::use_query_if;
 use crate::i18n::{Texts, use_texts};
 
 const DEBOUNCE_MS: u32 = 600;
+/// The most characters that `check_facts` takes. Captions come last, and can have more.
+const TEXT_MAX: usize = 100_000;
 
 pub fn quote(passage: &Passage) -> Html {
     html! {
@@ -74,35 +74,40 @@ pub fn FactWarnings(props: &FactWarningsProps) -> Html {
     html! { <Checked request={(*checked).clone()} /> }
 }
 
-/// A draft's text, and its files, which may be cards.
-type Request = (CheckFacts, BTreeSet<MediaId>);
-
-fn request(draft: &Draft) -> Option<Rc<Request>> {
-    Some(Rc::new((CheckFacts { persona: draft.persona?, text: CheckFacts::text_of(draft) }, draft.images())))
+/// Without a persona there are no facts.
+fn request(draft: &Draft) -> Option<Rc<Draft>> {
+    draft.persona.map(|_| Rc::new(draft.clone()))
 }
 
 #[derive(Properties, PartialEq)]
 struct CheckedProps {
-    request: Option<Rc<Request>>,
+    request: Option<Rc<Draft>>,
 }
 
 /// A component of its own, so that a keystroke doesn't draw it.
 #[component]
 fn Checked(props: &CheckedProps) -> Html {
     let texts = use_texts();
-    let (request, files) = props.request.as_deref().cloned().unzip();
+    let draft = props.request.as_deref();
+    let media = draft.map(Draft::images).filter(|media| !media.is_empty());
+    let files = use_query_if(media.clone().map(|media| GetFileTexts { media })).data;
+    // until a card's words are known, the old price in its alt text would count as a claim
+    let draft = draft.filter(|_| media.is_none() || files.is_some());
     let files = files.unwrap_or_default();
-    let cards = use_query_if((!files.is_empty()).then(|| FindCards { media: files.clone() })).data.unwrap_or_default();
-    let text_end = request.as_ref().map_or(0, |one| one.text.len());
-    let request = request.map(|one| CheckFacts { text: FoundCard::with_statements(one.text, &cards, &files), ..one });
+    let sections = draft.map(|draft| domain::shown::statements_by_source(draft, &files)).unwrap_or_default();
+    let [typed, cards, captions] = sections.each_ref().map(String::len);
+    let text = sections.concat().chars().take(TEXT_MAX).collect();
+    let request = draft.and_then(|draft| draft.persona).map(|persona| CheckFacts { persona, text });
     let check = use_query_if(request.filter(|request| !request.text.is_empty())).data;
     let found = check.iter().flat_map(|check| check.contradictions.iter().cloned());
-    let (on_cards, in_text): (Vec<_>, Vec<_>) = found.partition(|one| !cards.is_empty() && one.start >= text_end);
+    let (in_captions, rest): (Vec<_>, Vec<_>) = found.partition(|one| captions > 0 && one.start >= typed + cards);
+    let (on_cards, in_text): (Vec<_>, Vec<_>) = rest.into_iter().partition(|one| cards > 0 && one.start >= typed);
     html! {
-        if !in_text.is_empty() || !on_cards.is_empty() {
+        if !in_text.is_empty() || !on_cards.is_empty() || !in_captions.is_empty() {
             <Notice tone={NoticeTone::Warn}>
                 if !in_text.is_empty() { { contradictions(&in_text, texts) } }
                 if !on_cards.is_empty() { <span class="tag">{ texts.cards.card() }</span>{ contradictions(&on_cards, texts) } }
+                if !in_captions.is_empty() { <span class="tag">{ texts.video_editor.subtitles() }</span>{ contradictions(&in_captions, texts) } }
             </Notice>
         }
     }

@@ -100,14 +100,15 @@ pub(super) async fn recyclable(
         ..PostFilter::default()
     };
     let page = engine.store.posts_page(&filter, Order::DueFirst, None, 1_000).await.map_err(|error| storage(&error))?;
-    Ok(page.rows.iter().filter(|row| !row.id.is_repost()).filter_map(|row| Some((row.id, row.due_at?))).collect())
+    Ok(page.rows.iter().filter(|row| row.id.is_original()).filter_map(|row| Some((row.id, row.due_at?))).collect())
 }
 
 #[boxed::boxed]
-pub(super) async fn uses_banned_words(engine: &Engine, rule: &Automation, text: &str) -> Result<bool, ApiError> {
+pub(super) async fn uses_banned_words(engine: &Engine, rule: &Automation, draft: &Draft) -> Result<bool, ApiError> {
     let Some(persona) = rule.persona else { return Ok(false) };
-    let words = Words::of(text);
-    Ok(voice(engine, persona).await?.banned.iter().any(|phrase| words.contains(phrase)))
+    let (banned, files) = (voice(engine, persona).await?.banned, engine.file_texts(&draft.images()).await?);
+    let mut texts = domain::shown::texts(draft, &files).into_iter().map(|text| Words::of(&text));
+    Ok(texts.any(|words| banned.iter().any(|phrase| words.contains(phrase))))
 }
 
 pub(super) async fn make(turn: Turn<'_>, step: &Step) -> Result<Effect, Halt> {
@@ -162,7 +163,7 @@ pub(super) async fn make(turn: Turn<'_>, step: &Step) -> Result<Effect, Halt> {
         let (title, description) = (cut(&item.title, Card::TITLE_MAX), cut(&item.summary, 300));
         part.card = Some(Card { url: item.link.clone(), title, description, picture: None });
     }
-    doubt |= uses_banned_words(engine, &rule.text, &draft.base.words()).await?;
+    doubt |= uses_banned_words(engine, &rule.text, &draft).await?;
     Ok(Effect::Draft { draft, source, doubt })
 }
 
@@ -187,7 +188,7 @@ pub(super) async fn edit(runner: &Runner, turn: Turn<'_>, step: &Step) -> Result
             let card = RenderCard { template: Some(template.clone()), fields, ..RenderCard::default() };
             doubt = !engine_cards::add_card(&call, &mut draft, card).await?.warnings.is_empty();
             doubt |= item.post.is_none() && has_foreign_link(&words, &format!("{headline} {}", item.link));
-            doubt |= uses_banned_words(turn.engine, &turn.rule.text, &words).await?;
+            doubt |= uses_banned_words(turn.engine, &turn.rule.text, &draft).await?;
         }
         Step::Adapt => {
             doubt = !Box::pin(features::model::adapt(turn, &mut draft)).await?;
@@ -197,7 +198,7 @@ pub(super) async fn edit(runner: &Runner, turn: Turn<'_>, step: &Step) -> Result
             if has_foreign_link(&texts, &draft.base.words()) {
                 return Err(Halt::Ends(Outcome::Failed, Why::ForeignLink));
             }
-            doubt |= uses_banned_words(turn.engine, &turn.rule.text, &texts).await?;
+            doubt |= uses_banned_words(turn.engine, &turn.rule.text, &draft).await?;
         }
         _ => return Ok(Effect::Pass { notice: String::new() }),
     }

@@ -14,6 +14,7 @@ use domain::document::automation::Automation;
 use domain::document::{Body as _, FieldError, Problem};
 use domain::id::{DocumentId, PostId};
 use domain::job::plus;
+use domain::post::{Content, Draft};
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use serde_json::Value;
@@ -165,19 +166,24 @@ impl Preview<'_> {
         let Self { engine, rule, .. } = *self;
         let runs = !matches!(result.0, Outcome::Skipped | Outcome::Stopped);
         let (mut is_foreign, mut refusal, mut detail) = (false, None, String::new());
+        let mut shown = None;
         let text = match self.step.filter(|_| runs) {
             Some(step) if step.makes_post() && result.0 == Outcome::Idea => String::new(),
             Some(Step::Draft { template } | Step::FollowUp { template }) => {
                 let mut draft = drafts::blank(engine, rule, accounts).await?;
                 is_foreign = drafts::write(engine, &mut draft, template, item, accounts);
                 refusal = accounts.iter().find_map(|account| drafts::refusal(rule, &draft, account));
-                draft.base.words()
+                shown.insert(draft).base.words()
             }
             Some(Step::Repost) => item.summary.clone(),
             Some(Step::PlanWeek) => engine.texts().automations.plan_preview().to_owned(),
             Some(Step::Notify { text } | Step::CallWebhook { text, .. }) => fill(text, item, &date(engine, item.at)),
-            _ => drafts::post(engine, original).await?.map(|post| post.draft.base.words()).unwrap_or_default(),
+            _ => drafts::post(engine, original)
+                .await?
+                .map(|post| shown.insert(post.draft).base.words())
+                .unwrap_or_default(),
         };
+        let shown = shown.unwrap_or_else(|| Draft { base: Content::text(&text), ..Draft::default() });
         let blocked = self.problems.iter().filter(|problem| runs && problem.blocks).find_map(|problem| {
             let end = match problem.kind {
                 ProblemKind::NoModel => (Outcome::Waiting, Why::Waits),
@@ -195,7 +201,7 @@ impl Preview<'_> {
         } else if let Some(blocked) = blocked {
             (result, detail) = blocked;
         } else if result.0 == Outcome::Scheduled
-            && (is_foreign || drafts::uses_banned_words(engine, rule, &text).await?)
+            && (is_foreign || drafts::uses_banned_words(engine, rule, &shown).await?)
         {
             result = (Outcome::Prepared, Why::Doubt);
         }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use contract::ApiError;
-use contract::image_cards::{FindCards, FoundCard};
+use contract::image_cards::{FileTexts, FindCards, FoundCard, GetFileTexts};
 use domain::id::MediaId;
 use domain::media::Media;
 use engine_core::dispatch::{Call, handler};
@@ -36,10 +36,19 @@ pub async fn cards_shown_by(engine: &Engine, files: &BTreeSet<MediaId>) -> Resul
     Ok(found)
 }
 
-#[handler]
-async fn find_cards(call: &Call, FindCards { media }: FindCards) -> Result<Vec<FoundCard>, ApiError> {
+fn bounded(media: &BTreeSet<MediaId>) -> Result<&BTreeSet<MediaId>, ApiError> {
     if media.len() > Media::TOGETHER_MAX {
         return Err(bad_request("media", "Ask for at most 1,000 files at a time."));
     }
-    cards_shown_by(&call.engine, &media).await
+    Ok(media)
+}
+
+#[handler]
+async fn find_cards(call: &Call, FindCards { media }: FindCards) -> Result<Vec<FoundCard>, ApiError> {
+    cards_shown_by(&call.engine, bounded(&media)?).await
+}
+
+#[handler]
+async fn get_file_texts(call: &Call, GetFileTexts { media }: GetFileTexts) -> Result<FileTexts, ApiError> {
+    call.engine.file_texts(bounded(&media)?).await
 }

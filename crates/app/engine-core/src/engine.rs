@@ -271,7 +271,7 @@ impl Engine {
         Ok(())
     }
 
-    /// Pauses until a person has looked at the clock; false if publishing was paused before.
+    /// Pauses while the clock is in doubt; false if publishing was paused before.
     pub(crate) fn pause_for_clock(&self, by_s: i64) -> bool {
         let paused = self.pause.state.send_if_modified(|state| {
             let running = *state == Publishing::Running;
@@ -383,6 +383,7 @@ impl Engine {
             team.wake.notify_one();
         }
         if self.organisation_id().is_some() {
+            self.record_texts_after(mutation, &writes).await;
             // who has to agree, or who is there, is different now
             let of_people = |record: &Record| match record {
                 // counting usage leaves the time alone
@@ -433,11 +434,18 @@ fn commit(
     // an applied edit also updates its post's deliveries, which took no step
     let is_edit = jobs.clone().any(|job| job.post.is_edit());
     // nor did a repost that follows its post
-    let follows = |job: &Job| {
-        let is_its_post = |post: &Post| post.deliveries.iter().any(|from| post.id.planned_repost(*from) == job.post);
-        job.post.is_repost() && writes.iter().any(|record| matches!(record, Record::Post(post) if is_its_post(post)))
-    };
-    let sentence = |job: &Job| if follows(job) { Some(words.root().reposts.follows()) } else { note.sentence };
+    let mut planned = std::collections::BTreeSet::new();
+    if jobs.clone().any(|job| job.post.is_repost()) {
+        for record in writes {
+            if let Record::Post(post) = record
+                && post.id.is_original()
+            {
+                planned.extend(post.deliveries.iter().map(|from| post.id.planned_repost(*from)));
+            }
+        }
+    }
+    let sentence =
+        |job: &Job| if planned.contains(&job.post) { Some(words.root().reposts.follows()) } else { note.sentence };
     commit.job_log = jobs
         .filter(|job| job.post.is_edit() == is_edit)
         .map(|job| JobLogEntry {

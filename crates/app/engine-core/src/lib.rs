@@ -21,6 +21,7 @@ pub mod engine;
 pub mod errors;
 pub mod events;
 pub mod feed;
+mod file_texts;
 pub mod files;
 pub mod host;
 pub mod images;

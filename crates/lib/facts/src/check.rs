@@ -61,16 +61,24 @@ impl<'a> Conflict<'a> {
 impl Index {
     /// In the order of the text.
     pub fn check(&self, text: &str) -> Vec<Conflict<'_>> {
+        self.check_with(text, &|_| Vec::new())
+    }
+
+    /// As [`Index::check`]. A claim to avoid also counts in the bytes of `text` in which `find` finds its phrase.
+    pub fn check_with(&self, text: &str, find: &dyn Fn(&str) -> Vec<Range<usize>>) -> Vec<Conflict<'_>> {
         let (plain, places) = meaning::unstyled(text);
+        let in_plain = |at: usize| places.partition_point(|place| *place < at);
+        let find =
+            |phrase: &str| Vec::from_iter(find(phrase).iter().map(|span| in_plain(span.start)..in_plain(span.end)));
         let place = |at: usize| places.get(at).copied().unwrap_or(text.len());
-        let mut conflicts = self.check_plain(&plain);
+        let mut conflicts = self.check_plain(&plain, &find);
         for span in conflicts.iter_mut().flat_map(|conflict| [&mut conflict.span, &mut conflict.sentence]) {
             *span = place(span.start)..place(span.end);
         }
         conflicts
     }
 
-    fn check_plain(&self, text: &str) -> Vec<Conflict<'_>> {
+    fn check_plain(&self, text: &str, find: &dyn Fn(&str) -> Vec<Range<usize>>) -> Vec<Conflict<'_>> {
         let (stated, sentences, words) = (Statements::of_post(text), meaning::sentences(text), words(text));
         let post = Post { text, words: &words };
         let wrong = |claim| self.wrong_value(&post, claim).filter(|_| !self.is_quoted(text, &sentences, claim));
@@ -84,7 +92,7 @@ impl Index {
         }
         let content: Vec<&Word> = words.iter().filter(|word| !word.is_function_word()).collect();
         for (passage, phrases) in &self.avoided {
-            let found = phrases.iter().filter_map(|phrase| avoid::find(text, &content, phrase));
+            let found = phrases.iter().filter_map(|phrase| avoid::find(text, &content, phrase, find(&phrase.text)));
             conflicts.extend(found.map(|span| Conflict::new(ConflictKind::Avoid, &span, passage, &(0..0))));
         }
         conflicts.extend(sentences.iter().filter_map(|sentence| self.opposite(text, sentence)));

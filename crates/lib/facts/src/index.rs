@@ -24,7 +24,7 @@ pub struct Index {
     titles: Vec<String>,
     postings: HashMap<String, Vec<usize>>,
     /// Each with the phrases that it rules out. Search never returns them, so that no model takes them for facts.
-    pub(crate) avoided: Vec<(Passage, Vec<Vec<String>>)>,
+    pub(crate) avoided: Vec<(Passage, Vec<avoid::Phrase>)>,
     /// A subject's key, and a value that it had.
     pub(crate) replaced: Vec<(String, meaning::Value)>,
 }

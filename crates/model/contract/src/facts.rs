@@ -2,7 +2,7 @@
 
 pub use domain::document::fact::{FactKind, Passage};
 use domain::id::{DocumentId, PersonaId, PostId, SeriesId};
-use domain::post::{Content, Draft};
+use domain::post::Draft;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -120,14 +120,9 @@ pub struct CheckFacts {
 }
 
 impl CheckFacts {
-    /// Every wording of a draft that goes out, with its thread and first comment.
+    /// What a draft claims, apart from the words in its files. [`domain::shown::statements`] has those too.
     pub fn text_of(draft: &Draft) -> String {
-        let sent = draft.targets.iter().map(|target| target.variant.as_ref().unwrap_or(&draft.base));
-        let mut texts: Vec<String> =
-            sent.chain(draft.targets.is_empty().then_some(&draft.base)).map(Content::words).collect();
-        texts.sort();
-        texts.dedup();
-        texts.join("\n\n")
+        domain::shown::statements(draft, domain::shown::FileTexts::NONE)
     }
 }
 

@@ -9,6 +9,7 @@ use domain::id::{AccountId, DocumentId, MediaId, PersonaId, PostId};
 use domain::image_cards::{CardSize, Fields, Focus, Slide, Style};
 use domain::media::Media;
 use domain::post::Image;
+pub use domain::shown::FileTexts;
 use serde::{Deserialize, Serialize};
 
 use crate::facts::Contradiction;
@@ -203,6 +204,14 @@ pub struct CarouselMade {
     pub shortened: bool,
 }
 
+/// The words on those of these files that are cards, caption files or videos with subtitles.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct GetFileTexts {
+    /// At most 1,000.
+    pub media: BTreeSet<MediaId>,
+}
+
 /// The cards that these files are pictures of.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -230,6 +239,7 @@ impl FoundCard {
     }
 
     /// `text`, followed by the words on those of `files` that are cards.
+    #[deprecated(note = "use `domain::shown::statements`, which also reads rotated cards and captions")]
     pub fn with_statements(mut text: String, cards: &[Self], files: &BTreeSet<MediaId>) -> String {
         for found in cards {
             let shown = found.shown.iter().filter(|(file, _)| files.contains(file));

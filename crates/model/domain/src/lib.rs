@@ -24,6 +24,7 @@ pub mod automation;
 pub mod captions;
 pub mod clip;
 pub mod comment;
+mod dependents;
 pub mod document;
 pub mod edit;
 pub mod entry;
@@ -34,6 +35,7 @@ pub mod image_cards;
 pub mod inbox;
 pub mod job;
 mod json;
+mod kind;
 pub mod language;
 pub mod link_tags;
 pub mod media;
@@ -61,6 +63,7 @@ pub mod series;
 pub mod server;
 pub mod service;
 pub mod short_links;
+pub mod shown;
 pub mod snippet;
 pub mod sorting;
 pub mod speaker;
@@ -70,7 +73,11 @@ pub mod text;
 pub mod video;
 pub mod witness;
 
+#[doc(hidden)]
+pub use apply::apply_0_4;
 pub use apply::{Authority, Context, Edition, Step, apply, asked_guests, content_violations, draft_bounds, inverse};
+#[doc(hidden)]
+pub use kind::PostKind;
 pub use mutation::Mutation;
 pub use owners::Owners;
 pub use record::{Key, Record, WorkingSet, WriteSet};

@@ -1,12 +1,13 @@
 //! The audience in Compose: which one a post is for, its local time, and warnings about wording.
 
 use contract::audiences::{Audiences, GetVoice, ListAudiences};
+use contract::image_cards::GetFileTexts;
 use domain::document::audience::Audience;
 use domain::id::{DocumentId, PersonaId};
 use domain::post::Draft;
 use jiff::Timestamp;
 pub use ui_state::screens::compose::audience::Wording;
-use ui_state::screens::compose::audience::wording;
+use ui_state::screens::compose::audience::{FileWords, wording_with};
 use yew::prelude::*;
 
 use super::edit::Edit;
@@ -92,5 +93,8 @@ pub fn use_wording(draft: &Draft) -> Vec<Wording> {
     let voice = use_query_if(draft.persona.map(|persona| GetVoice { persona })).data;
     // the answer for the previous persona may still be there
     let voice = voice.filter(|voice| voice.persona == draft.persona).unwrap_or_default();
-    wording(draft, &voice.banned, &addressed(&all, draft.persona, draft.audience), t)
+    let media = draft.images();
+    let files = use_query_if((!media.is_empty()).then_some(GetFileTexts { media })).data.unwrap_or_default();
+    let files = use_memo(files, |files| FileWords::of(domain::shown::FileTexts::clone(files)));
+    wording_with(draft, &files, &voice.banned, &addressed(&all, draft.persona, draft.audience), t)
 }

@@ -14,6 +14,7 @@ use contract::facts::{Contradiction, ContradictionKind, FactKind, Passage};
 use domain::document::fact::Fact;
 use domain::document::{Kind, Typed};
 use domain::id::PersonaId;
+use domain::text::phrases::Words;
 use engine_core::blocking::blocking;
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
@@ -58,7 +59,9 @@ impl Indexed {
     }
 
     fn check(&self, text: &str) -> Vec<Contradiction> {
-        let conflicts = if self.facts.is_empty() { Vec::new() } else { self.index.check(text) };
+        let words = std::cell::LazyCell::new(|| Words::of(text));
+        let find = |phrase: &str| Vec::from_iter(words.find(&Words::of(phrase)));
+        let conflicts = if self.facts.is_empty() { Vec::new() } else { self.index.check_with(text, &find) };
         let contradictions = conflicts.into_iter().take(CONTRADICTIONS_MAX).filter_map(|conflict| {
             Some(Contradiction {
                 kind: match conflict.kind {

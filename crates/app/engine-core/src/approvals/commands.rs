@@ -71,8 +71,9 @@ async fn delete_chain(call: &Call, command: DeleteChain) -> Result<Saved, ApiErr
 
 #[handler]
 async fn get_approval(call: &Call, command: GetApproval) -> Result<Option<ApprovalView>, ApiError> {
-    let Some(board) = call.engine.board().await? else { return Ok(None) };
+    let Some(board) = call.engine.bare_board().await? else { return Ok(None) };
     let post = call.known_post(command.post).await?;
+    let board = call.engine.with_texts(board, Some(&post.draft.images())).await?;
     let accounts = call.engine.accounts().await?;
     let mut view = board.view(&post, &accounts);
     let jobs = call.engine.store.jobs_of_post(post.id).await.map_err(|error| storage(&error))?;

@@ -8,11 +8,13 @@ use std::sync::Arc;
 use contract::ApiError;
 use contract::approvals::{ApprovalView, Request, SaidView, StepView};
 use domain::approval::{Approval, Case, Chain, ChainStep, Reach, Standing, StepStanding, StepState, Verdict, Vote};
+use domain::document::subtitles::Subtitles;
 use domain::hash::ContentHash;
-use domain::id::{PersonId, PostId, StepId};
+use domain::id::{MediaId, PersonId, PostId, StepId};
 use domain::people::Persona;
 use domain::post::Post;
 use domain::reject::Field;
+use domain::shown::FileTexts;
 use domain::team::{Member, Organisation, OwnRole, Right, Role};
 use domain::{Key, Mutation, Record, Reject};
 use jiff::{SignedDuration, Timestamp};
@@ -56,6 +58,8 @@ pub(crate) struct Board {
     members: BTreeMap<PersonId, Member>,
     /// Those that chains cover.
     personas: Vec<Persona>,
+    /// Empty unless a chain looks for words.
+    files: FileTexts,
     me: PersonId,
     now: Timestamp,
 }
@@ -74,17 +78,19 @@ impl Engine {
         {
             return Ok(last.asked.clone());
         }
-        let asked = match self.board().await? {
-            Some(board) => Some(self.ask(&board).await?.into()),
+        let asked = match self.bare_board().await? {
+            Some(board) => Some(self.ask(board).await?.into()),
             None => None,
         };
         *waiting = Some(Waiting { change, at, asked: asked.clone() });
         Ok(asked)
     }
 
-    async fn ask(&self, board: &Board) -> Result<Vec<Asked>, ApiError> {
+    async fn ask(&self, board: Board) -> Result<Vec<Asked>, ApiError> {
         let accounts = self.accounts().await?;
         let posts = self.store.posts_in_review(REQUESTS_MAX).await.map_err(|error| storage(&error))?;
+        let files = posts.iter().flat_map(|post| post.draft.images()).collect();
+        let board = self.with_texts(board, Some(&files)).await?;
         let mut asked: Vec<Asked> = posts.into_iter().filter_map(|post| board.asked(post, &accounts)).collect();
         asked.sort_by_key(|Asked { request, .. }| {
             let by = [request.deadline, request.line.due_at].into_iter().flatten().min();
@@ -95,6 +101,28 @@ impl Engine {
 
     /// `None`: nobody has to agree to anything.
     pub(crate) async fn board(&self) -> Result<Option<Board>, ApiError> {
+        let Some(board) = self.bare_board().await? else { return Ok(None) };
+        self.with_texts(board, None).await.map(Some)
+    }
+
+    /// As [`Engine::board`] and cheaper, but only for posts that have no other files than these.
+    pub(crate) async fn board_for(&self, files: &BTreeSet<MediaId>) -> Result<Option<Board>, ApiError> {
+        let Some(board) = self.bare_board().await? else { return Ok(None) };
+        self.with_texts(board, Some(files)).await.map(Some)
+    }
+
+    async fn with_texts(&self, board: Board, only: Option<&BTreeSet<MediaId>>) -> Result<Board, ApiError> {
+        if !board.chains.iter().any(Chain::looks_for_words) {
+            return Ok(board);
+        }
+        let files = match only {
+            Some(files) => self.stored_texts(files).await?.into_values().collect(),
+            None => self.documents::<Subtitles>().await?.into_iter().map(|stored| stored.text).collect(),
+        };
+        Ok(Board { files, ..board })
+    }
+
+    async fn bare_board(&self) -> Result<Option<Board>, ApiError> {
         let Some(organisation) = self.organisation().await.filter(|known| !known.chains.is_empty()) else {
             return Ok(None);
         };
@@ -110,13 +138,26 @@ impl Engine {
                 personas.push(persona);
             }
         }
-        Ok(Some(Board { chains, roles, members, personas, me: self.person, now: self.now() }))
+        Ok(Some(Board {
+            chains,
+            roles,
+            members,
+            personas,
+            files: FileTexts::default(),
+            me: self.person,
+            now: self.now(),
+        }))
     }
 
     /// Counts anew what was said about each post that is planned: who has to agree, or who is there, is different now.
     pub(crate) async fn recount(&self) {
         match self.store.waiting_posts().await {
-            Ok(posts) => self.recount_some(&posts).await,
+            Ok(posts) => {
+                if let Err(error) = self.record_missing_texts(BTreeSet::new(), &posts).await {
+                    tracing::warn!(error.code = ?error.code, "the words of a file could not be stored");
+                }
+                self.recount_some(&posts).await;
+            }
             Err(error) => tracing::warn!(%error, "the approvals could not be counted anew"),
         }
     }
@@ -159,7 +200,7 @@ impl Board {
         let owners = known.flat_map(|account| &account.owners.personas).chain(&post.owners.personas);
         reach.personas.extend(owners.filter(|id| self.personas.iter().all(|persona| persona.id != **id)));
         let members = self.members.iter().map(|(person, member)| (*person, member)).collect();
-        ask(&Case::of(&self.chains, post, &reach, &members, self.now))
+        ask(&Case::of(&self.chains, post, &reach, &members, self.now).showing(&self.files))
     }
 
     /// Whether those who have to agree have, as far as is known here.
@@ -333,7 +374,15 @@ mod tests {
             updated_at: NOW,
         };
         let (members, personas) = (BTreeMap::from([(BEN, ben)]), Vec::new());
-        Board { chains: vec![chain], roles: Vec::new(), members, personas, me: BEN, now: NOW }
+        Board {
+            chains: vec![chain],
+            roles: Vec::new(),
+            members,
+            personas,
+            files: FileTexts::default(),
+            me: BEN,
+            now: NOW,
+        }
     }
 
     /// Of Dan's, signed off for this time.

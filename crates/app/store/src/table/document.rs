@@ -58,6 +58,19 @@ impl Store {
         select(&self.readers, sql, vec![kind.into(), serde_json::json!(files).to_string().into()]).await
     }
 
+    /// Those of these documents that exist, deleted ones too.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    #[boxed::boxed]
+    pub async fn documents_by_id(&self, ids: &[DocumentId]) -> Result<Vec<Document>, StoreError> {
+        if ids.is_empty() {
+            return Ok(Vec::new());
+        }
+        let sql = "SELECT id, data FROM document WHERE id IN (SELECT value FROM json_each(?))";
+        select(&self.readers, sql, vec![serde_json::json!(ids).to_string().into()]).await
+    }
+
     /// The documents of one type, or of all, that aren't deleted; oldest first.
     ///
     /// # Errors

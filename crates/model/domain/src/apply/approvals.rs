@@ -15,6 +15,7 @@ use crate::mutation::{Mutation, PostsChange};
 use crate::post::{Draft, Post};
 use crate::record::{Key, Record, WorkingSet, WriteSet};
 use crate::reject::{Field, Reject};
+use crate::shown::FileTexts;
 use crate::team::{Member, Organisation, Right, Role};
 
 pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided {
@@ -311,7 +312,8 @@ pub(super) fn load<'a>(set: View<'a>, posts: impl Iterator<Item = &'a Post> + Cl
     };
     let accounts = posts.clone().flat_map(|post| post.draft.targets.iter().map(|target| Key::Account(target.account)));
     let personas = organisation.chains.iter().flat_map(|chain| &chain.text.covers.personas);
-    set.need(accounts.chain(personas.map(|persona| Key::Persona(*persona))))?;
+    let files = posts.clone().flat_map(|post| text_keys(set, &organisation.chains, post));
+    set.need(accounts.chain(personas.map(|persona| Key::Persona(*persona))).chain(files))?;
     let named = organisation.chains.iter().flat_map(|chain| chain.text.named());
     let people: BTreeSet<PersonId> =
         posts.flat_map(|post| post.votes().iter().map(|vote| vote.by)).chain(named).collect();
@@ -336,8 +338,19 @@ fn with_case<T>(
     let reach = reach(set, chains, post)?;
     let people: BTreeSet<PersonId> = Case::people(chains, post, &reach).into_iter().chain(asker).collect();
     let members = with_deputies(set, people)?;
+    let keys = text_keys(set, chains, post);
+    set.need(keys.iter().copied())?;
+    let files = FileTexts::read(keys.into_iter().filter_map(|key| match set.get(key)?? {
+        Record::Document(document) => Some(document),
+        _ => None,
+    }));
     let case = Case::of(chains, post, &reach, &members, set.context().now);
-    Ok(Some(ask(&case)))
+    Ok(Some(ask(&if set.is_after_0_4() { case.showing(&files) } else { case.replaying_0_4() })))
+}
+
+fn text_keys(set: View<'_>, chains: &[Chain], post: &Post) -> Vec<Key> {
+    let is_needed = set.is_after_0_4() && chains.iter().any(Chain::looks_for_words);
+    if is_needed { FileTexts::keys(&post.draft) } else { Vec::new() }
 }
 
 fn with_deputies(set: View<'_>, people: BTreeSet<PersonId>) -> Decided<BTreeMap<PersonId, &Member>> {

@@ -115,7 +115,19 @@ pub enum Step<T> {
 
 /// Decides what `mutation` does to the records in `set`: these writes, or this refusal. Depends on its arguments alone.
 pub fn apply(context: &Context, set: &WorkingSet, mutation: &Mutation) -> Step<Result<WriteSet, Reject>> {
+    decide(context, set, mutation, false)
+}
+
+/// [`apply`] with the rules of 0.4, to replay its logs. With an earlier [`Edition`] it is the same as [`apply`].
+// not an `Edition`, because a new variant would break callers' matches
+#[doc(hidden)]
+pub fn apply_0_4(context: &Context, set: &WorkingSet, mutation: &Mutation) -> Step<Result<WriteSet, Reject>> {
+    decide(context, set, mutation, true)
+}
+
+fn decide(context: &Context, set: &WorkingSet, mutation: &Mutation, as_0_4: bool) -> Step<Result<WriteSet, Reject>> {
     let decided = View::of(context, set, mutation).and_then(|view| {
+        let view = view.replaying_0_4(as_0_4);
         let mut writes = rules(context, view, mutation)?;
         context.edition.adjust(set, mutation, &mut writes);
         replies::keep_apart(mutation, &writes)?;
@@ -126,6 +138,7 @@ pub fn apply(context: &Context, set: &WorkingSet, mutation: &Mutation) -> Step<R
         plan::meter(context, view, mutation, &mut writes)?;
         writes.extend(reposts::follow(view, mutation, &writes)?);
         writes.extend(owners::consequences(view, mutation, &writes)?);
+        writes.extend(documents::file_texts(view, mutation, &writes)?);
         Ok(writes)
     });
     match decided {

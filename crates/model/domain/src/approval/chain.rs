@@ -12,7 +12,9 @@ use crate::id::{AccountId, ChainId, PersonId, PersonaId, StepId};
 use crate::network::Network;
 use crate::people::Persona;
 use crate::post::{Content, Draft};
+use crate::shown::{self, FileTexts, contents};
 use crate::team::Role;
+use crate::text::phrases::Words;
 use crate::text::x;
 
 /// An approval chain of an organisation.
@@ -60,6 +62,11 @@ impl Chain {
     pub const CONDITIONS_MAX: usize = 5;
     /// Thirty days.
     pub const WITHIN_MAX_H: u32 = 24 * 30;
+
+    /// Whether one of its steps depends on a post's words.
+    pub fn looks_for_words(&self) -> bool {
+        self.text.steps.iter().flat_map(|step| &step.only_if).any(|one| matches!(one, Condition::Mentions(_)))
+    }
 }
 
 /// To which posts a chain applies: those of one of these personas or through an account of one, to one of these accounts, to one of these networks, or with one of
@@ -190,6 +197,7 @@ pub enum Condition {
 }
 
 impl Condition {
+    /// Judged by the draft alone. [`Case::showing`](super::Case::showing) also reads its files.
     pub fn holds(&self, draft: &Draft) -> bool {
         // a mention is published as a handle or a name that the text doesn't show
         let mentioned = || draft.mentioned(&draft.mentions).into_iter();
@@ -199,20 +207,7 @@ impl Condition {
                 contents(draft).any(has_link) || names.any(|name| has_link(&Content::text(name)))
             }
             Self::MoreAccountsThan(accounts) => draft.targets.len() > *accounts as usize,
-            // nobody knows what the post behind a link says
-            Self::Mentions(_) if matches!(draft.original(), Some(crate::repost::Original::Link(_))) => true,
-            Self::Mentions(words) => {
-                let words: Vec<String> = words.iter().map(|word| folded(word)).collect();
-                let mentions = |text: &str| {
-                    let forms = [folded(text), as_read(text)];
-                    words.iter().any(|word| forms.iter().any(|text| stands_in(text, word)))
-                };
-                let mut handles =
-                    mentioned().flat_map(|contact| contact.handles.keys().map(|on| contact.shown_on(*on)));
-                contents(draft).flat_map(texts).any(mentions)
-                    || handles.any(|handle| mentions(&handle))
-                    || draft.short_links.0.values().any(|short| mentions(short))
-            }
+            Self::Mentions(words) => Wording::of(draft, Some(FileTexts::NONE)).mentions(draft, words),
             Self::Labelled(labels) => has_label(draft, labels),
         }
     }
@@ -221,21 +216,56 @@ impl Condition {
 impl ChainStep {
     /// `has_link`: [`Condition::HasLink`] holds, which costs the most to find out.
     pub fn applies(&self, draft: &Draft, has_link: impl Fn() -> bool) -> bool {
-        let holds = |condition: &Condition| match condition {
+        self.applies_if(|condition| match condition {
             Condition::HasLink => has_link(),
             other => other.holds(draft),
-        };
+        })
+    }
+
+    pub(super) fn applies_if(&self, holds: impl Fn(&Condition) -> bool) -> bool {
         self.only_if.is_empty() || !planted!(ConditionNeverHolds) && self.only_if.iter().any(holds)
     }
 }
 
-/// What any account would get.
-fn contents(draft: &Draft) -> impl Iterator<Item = &Content> {
-    std::iter::once(&draft.base).chain(draft.targets.iter().filter_map(|target| target.variant.as_ref()))
+/// A post's words, prepared once for all steps.
+#[derive(Debug)]
+pub(super) enum Wording {
+    Known(Vec<Words>),
+    /// It could say anything: it reposts a link, or its captions are too long to keep.
+    Unknown,
+    Version0_4,
 }
 
-/// Everything that a reader could read of it.
-fn texts(content: &Content) -> impl Iterator<Item = &str> {
+impl Wording {
+    /// `files` is `None` while a log of 0.4 or older is replayed.
+    pub(super) fn of(draft: &Draft, files: Option<&FileTexts>) -> Self {
+        match files {
+            _ if matches!(draft.original(), Some(crate::repost::Original::Link(_))) => Self::Unknown,
+            None => Self::Version0_4,
+            Some(files) if files.is_partial(draft) => Self::Unknown,
+            Some(files) => {
+                let mut texts = shown::texts(draft, files);
+                let lookalikes = Vec::from_iter(texts.iter().filter(|text| !text.is_ascii()).map(|text| as_read(text)));
+                texts.extend(lookalikes.into_iter().map(std::borrow::Cow::Owned));
+                Self::Known(texts.iter().map(|text| Words::of(text)).collect())
+            }
+        }
+    }
+
+    pub(super) fn mentions(&self, draft: &Draft, words: &BTreeSet<String>) -> bool {
+        match self {
+            Self::Known(texts) => {
+                let mut phrases = words.iter().map(|word| Words::of(word));
+                phrases.any(|phrase| texts.iter().any(|text| text.find(&phrase).next().is_some()))
+            }
+            Self::Unknown => true,
+            Self::Version0_4 => super::words_0_4::mentions(draft, words),
+        }
+    }
+}
+
+/// The texts in which a link counts. Stored logs depend on this list.
+pub(super) fn texts(content: &Content) -> impl Iterator<Item = &str> {
     let parts = content.parts.iter().flat_map(|part| {
         let card = part.card.iter().flat_map(|card| [&card.title, &card.description, &card.url]);
         let alts = part.images.iter().map(|image| &image.alt);
@@ -255,13 +285,13 @@ fn has_label(draft: &Draft, labels: &BTreeSet<String>) -> bool {
 }
 
 /// However it is written: compatibility forms and capitals are one, and what nobody sees is nothing.
-fn folded(text: &str) -> String {
+pub(super) fn folded(text: &str) -> String {
     seen(text).collect::<String>().to_lowercase()
 }
 
-/// The same with Latin letters wherever somebody reads them, whatever alphabet they are of.
-fn as_read(text: &str) -> String {
-    seen(text).map(latin).collect::<String>().to_lowercase()
+/// With Latin letters wherever somebody reads them, whatever alphabet they are of.
+pub(super) fn as_read(text: &str) -> String {
+    seen(text).map(latin).collect()
 }
 
 /// What is invisible goes first: it would keep an accent from its letter.
@@ -284,20 +314,6 @@ fn latin(c: char) -> char {
         (Some(like), None) if like.is_ascii_alphanumeric() => like,
         _ => c,
     }
-}
-
-/// As a word of its own: "ad" does not stand in "bread".
-fn stands_in(text: &str, word: &str) -> bool {
-    let word = word.trim();
-    let is_part = |c: Option<char>| c.is_some_and(char::is_alphanumeric);
-    !word.is_empty()
-        && text.match_indices(word).any(|(start, found)| {
-            let before = text.get(..start).and_then(|before| before.chars().next_back());
-            let after = text.get(start + found.len()..).and_then(|after| after.chars().next());
-            // at an end that is no letter nothing can go on
-            let open = |edge: Option<char>, beside| is_part(edge) && is_part(beside);
-            !open(word.chars().next(), before) && !open(word.chars().next_back(), after)
-        })
 }
 
 #[cfg(test)]

@@ -5,6 +5,7 @@
 
 mod chain;
 mod standing;
+mod words_0_4;
 
 use std::collections::{BTreeMap, BTreeSet};
 

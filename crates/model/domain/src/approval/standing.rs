@@ -6,10 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 
+use super::chain::Wording;
 use super::{Chain, ChainStep, Condition, Order, Quorum, Reach, Seat, Verdict, Vote};
 use crate::hash::ContentHash;
 use crate::id::{ChainId, PersonId, StepId};
 use crate::post::Post;
+use crate::shown::FileTexts;
 use crate::team::Member;
 
 /// Everything that decides whether a post may go out.
@@ -23,9 +25,12 @@ pub struct Case<'a> {
     hash: Option<ContentHash>,
     /// Somebody signed off what the hash says.
     signed: bool,
+    /// `None` while a log of 0.4 or older is replayed.
+    files: Option<&'a FileTexts>,
     // what many steps ask for is worked out once
     text: OnceCell<Option<ContentHash>>,
     link: OnceCell<bool>,
+    wording: OnceCell<Wording>,
 }
 
 /// The word for it.
@@ -110,7 +115,29 @@ impl<'a> Case<'a> {
     ) -> Self {
         let hash = post.current_hash();
         let signed = hash.is_some() && post.sign_off.as_ref().map(|sign_off| sign_off.hash) == hash;
-        Self { chains, post, reach, members, now, hash, signed, text: OnceCell::new(), link: OnceCell::new() }
+        let (text, link, wording) = Default::default();
+        Self { chains, post, reach, members, now, hash, signed, files: Some(FileTexts::NONE), text, link, wording }
+    }
+
+    /// With the words of the post's files, from the documents that [`FileTexts::keys`] names.
+    #[must_use]
+    pub fn showing(self, files: &'a FileTexts) -> Self {
+        Self { files: Some(files), wording: OnceCell::new(), ..self }
+    }
+
+    pub(crate) fn replaying_0_4(self) -> Self {
+        Self { files: None, wording: OnceCell::new(), ..self }
+    }
+
+    fn holds(&self, condition: &Condition) -> bool {
+        let draft = &self.post.draft;
+        match condition {
+            Condition::HasLink => *self.link.get_or_init(|| condition.holds(draft)),
+            Condition::Mentions(words) => {
+                self.wording.get_or_init(|| Wording::of(draft, self.files)).mentions(draft, words)
+            }
+            Condition::MoreAccountsThan(_) | Condition::Labelled(_) => condition.holds(draft),
+        }
     }
 
     fn text(&self) -> Option<ContentHash> {
@@ -184,8 +211,7 @@ impl<'a> Case<'a> {
         let mut opened = submitted;
         let mut reached = true;
         let mut steps = Vec::new();
-        let has_link = || *self.link.get_or_init(|| Condition::HasLink.holds(&self.post.draft));
-        for step in chain.text.steps.iter().filter(|step| step.applies(&self.post.draft, has_link)) {
+        for step in chain.text.steps.iter().filter(|step| step.applies_if(|condition| self.holds(condition))) {
             let (standing, met_at) = self.step(chain, step, reached.then_some(opened).flatten(), reached);
             if chain.text.order == Order::OneByOne {
                 reached &= standing.state == StepState::Met;

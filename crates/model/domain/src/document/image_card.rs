@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
+use super::subtitles::Subtitles;
 use super::{Body, FieldError, Problem, field};
 use crate::id::{MediaId, PersonaId};
 use crate::image_cards::{CardSize, Slide, Style};
@@ -44,6 +45,11 @@ impl ImageCard {
 
     pub fn picture(&self, media: MediaId) -> Option<&Picture> {
         self.pictures.iter().find(|picture| picture.media == media)
+    }
+
+    /// The words on one of its pictures.
+    pub fn text_of(&self, media: MediaId) -> Option<Subtitles> {
+        Some(Subtitles::of_slide(media, self.slides.get(self.picture(media)?.slide)?))
     }
 
     /// The first is the one that the library lists.

@@ -5,10 +5,11 @@ use std::rc::Rc;
 
 use contract::ApiError;
 use contract::audiences::GetVoice;
-use contract::image_cards::{FindCards, FoundCard, RenderCard};
+use contract::image_cards::{FindCards, GetFileTexts, RenderCard};
 use domain::id::{AccountId, DocumentId};
 use domain::image_cards::CardSize;
 use domain::post::{Draft, Image};
+use domain::shown::Source;
 use domain::text::phrases::Words;
 use ui_state::screens::compose::shared_images::all;
 use yew::prelude::*;
@@ -48,13 +49,16 @@ pub fn CardNotices(Props { subject, draft }: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let media = draft.images();
     let cards = use_query_if((!media.is_empty()).then(|| FindCards { media: media.clone() })).data.unwrap_or_default();
-    let voice = use_query_if(draft.persona.filter(|_| !cards.is_empty()).map(|persona| GetVoice { persona })).data;
-    let banned = use_memo((cards.clone(), voice, media), |(cards, voice, media)| {
-        let words = Words::of(&FoundCard::with_statements(String::new(), cards, media));
+    let files =
+        use_query_if((!media.is_empty()).then(|| GetFileTexts { media: media.clone() })).data.unwrap_or_default();
+    let voice = use_query_if(draft.persona.filter(|_| !media.is_empty()).map(|persona| GetVoice { persona })).data;
+    let banned = use_memo((files, voice, media), |(files, voice, media)| {
+        let shown = files.iter().filter(|(file, one)| one.source == Source::Card && media.contains(file));
+        let shown: Vec<Words> = shown.map(|(_, one)| Words::of(&one.text)).collect();
         voice
             .iter()
             .flat_map(|voice| &voice.banned)
-            .filter(|phrase| words.contains(phrase))
+            .filter(|phrase| shown.iter().any(|words| words.contains(phrase)))
             .cloned()
             .collect::<Vec<_>>()
     });

@@ -1,5 +1,10 @@
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
 use domain::document::audience::Audience;
+use domain::id::MediaId;
 use domain::post::Draft;
+use domain::shown::{self, FileTexts};
 use domain::text::phrases::Words;
 
 use super::edit::Layer;
@@ -12,17 +17,51 @@ pub struct Wording {
     pub sentence: String,
 }
 
+/// The words of a draft's files, prepared once and not for each keystroke.
+#[derive(Debug, Default)]
+pub struct FileWords {
+    texts: FileTexts,
+    words: BTreeMap<MediaId, Words>,
+}
+
+impl FileWords {
+    pub fn of(texts: FileTexts) -> Self {
+        let words = texts.iter().map(|(file, one)| (file, Words::of(&one.text))).collect();
+        Self { texts, words }
+    }
+}
+
+/// As [`wording_with`], for a draft without files.
 pub fn wording(draft: &Draft, banned: &[String], audiences: &[&Audience], t: &ComposeAudienceTexts) -> Vec<Wording> {
+    wording_with(draft, &FileWords::default(), banned, audiences, t)
+}
+
+pub fn wording_with(
+    draft: &Draft,
+    files: &FileWords,
+    banned: &[String],
+    audiences: &[&Audience],
+    t: &ComposeAudienceTexts,
+) -> Vec<Wording> {
     if banned.is_empty() && audiences.iter().all(|audience| audience.avoid.is_empty()) {
         return Vec::new();
     }
     let variants =
         draft.targets.iter().filter_map(|target| Some((Layer::Account(target.account), target.variant.as_ref()?)));
-    let texts = std::iter::once((Layer::Base, &draft.base)).chain(variants).flat_map(|(layer, content)| {
-        content.outgoing().enumerate().map(move |(part, outgoing)| ((layer, part), Words::of(outgoing.text)))
-    });
-    let texts: Vec<_> = texts.collect();
-    let find = |phrase: &str| texts.iter().find(|(_, words)| words.contains(phrase)).map(|(place, _)| *place);
+    let mut texts: Vec<((Layer, usize), Cow<'_, Words>)> = Vec::new();
+    for (layer, content) in std::iter::once((Layer::Base, &draft.base)).chain(variants) {
+        texts.extend(
+            shown::typed(content).into_iter().map(|(part, text)| ((layer, part), Cow::Owned(Words::of(&text)))),
+        );
+        for (part, file, _) in files.texts.shown_in(content) {
+            texts.extend(files.words.get(&file).map(|words| ((layer, part), Cow::Borrowed(words))));
+        }
+    }
+    texts.extend(shown::substituted(draft).iter().map(|text| ((Layer::Base, 0), Cow::Owned(Words::of(text)))));
+    let find = |phrase: &str| {
+        let phrase = Words::of(phrase);
+        texts.iter().find(|(_, words)| words.find(&phrase).next().is_some()).map(|(place, _)| *place)
+    };
     let banned = banned.iter().filter_map(|phrase| Some(Wording { place: find(phrase)?, sentence: t.banned(phrase) }));
     let avoided = audiences.iter().flat_map(|audience| audience.avoid.iter().map(|phrase| (phrase, &audience.name)));
     let avoided =
@@ -36,6 +75,17 @@ mod tests {
 
     use super::*;
     use crate::screens::compose::sample::account;
+
+    #[test]
+    fn phrases_are_found_in_alt_texts_and_files() {
+        let (media, mut draft) = (MediaId::of(b"video"), Draft::default());
+        draft.base.parts[0].images.push(domain::post::Image { media, alt: "A hidden gem".into() });
+        let captions = b"1\n00:00:00,000 --> 00:00:01,000\nArtisanal rye";
+        let files =
+            FileWords::of(FileTexts::from_iter([domain::document::subtitles::Subtitles::of_captions(media, captions)]));
+        let banned = ["artisanal", "hidden gem", "foodie"].map(String::from);
+        assert_eq!(wording_with(&draft, &files, &banned, &[], &crate::i18n::english().compose_audience).len(), 2);
+    }
 
     #[test]
     fn phrases_are_found_in_variants_and_first_comments() {

@@ -1,8 +1,6 @@
 //! Listing, keeping, moving and discarding planned drafts.
 
 use contract::ApiError;
-use contract::facts::CheckFacts;
-use contract::image_cards::FoundCard;
 use contract::many::ChangePosts;
 use contract::program::Saved;
 use contract::week_plan::{
@@ -41,7 +39,7 @@ async fn list_planned_drafts(call: &Call, command: ListPlannedDrafts) -> Result<
 #[boxed::boxed]
 pub(super) async fn views(engine: &Engine, entries: &[Entry]) -> Result<Vec<PlannedDraftView>, ApiError> {
     let files = entries.iter().flat_map(|entry| entry.post.draft.images()).collect();
-    let (cards, accounts) = (engine_cards::cards_shown_by(engine, &files).await?, engine.accounts().await?);
+    let (texts, accounts) = (engine.file_texts(&files).await?, engine.accounts().await?);
     let mut views = Vec::new();
     for entry in entries {
         let (draft, proposal, edited) = (&entry.post.draft, &entry.proposal, entry.is_edited());
@@ -56,7 +54,7 @@ pub(super) async fn views(engine: &Engine, entries: &[Entry]) -> Result<Vec<Plan
         }
         networks.sort_unstable();
         networks.dedup();
-        let statements = FoundCard::with_statements(CheckFacts::text_of(draft), &cards, &draft.images());
+        let statements = domain::shown::statements(draft, &texts);
         let contradictions = fact_conflicts(engine, Some(entry.persona), &statements).await?;
         views.push(PlannedDraftView {
             post: entry.post.id,

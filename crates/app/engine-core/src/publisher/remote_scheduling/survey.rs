@@ -118,7 +118,8 @@ impl<'a> Survey<'a> {
         for jobs in jobs.chunks(1_000) {
             let ids: Vec<PostId> = jobs.iter().map(|job| job.post).collect();
             let posts = self.engine.store.posts(&ids).await.map_err(|error| storage(&error))?;
-            let board = self.engine.board().await?;
+            let files = posts.values().flat_map(|post| post.draft.images()).collect();
+            let board = self.engine.board_for(&files).await?;
             deliveries.extend(jobs.iter().filter_map(|job| {
                 let (post, account) = (posts.get(&job.post)?.clone(), self.accounts.get(&job.account)?.clone());
                 let approved = board.as_ref().is_none_or(|board| board.lets_go(&post, &self.accounts));

@@ -10,6 +10,7 @@ mod replies;
 mod reposts;
 mod rounds;
 mod ways;
+mod words;
 
 use std::collections::BTreeMap;
 
