@@ -8,6 +8,8 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
+use crate::PostKind;
+
 /// A text was not an id: expected is the usual 36-character UUID form.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("not a valid id")]
@@ -133,45 +135,20 @@ impl PostId {
 }
 
 impl PostId {
-    /// The last bytes of the id of a post that a rule made, and of a follow-up reply.
-    const AUTOMATED: [u8; 4] = *b"rule";
-    const FOLLOW_UP: [u8; 4] = *b"rply";
-
     /// The id of the post that a step of a rule's run makes.
     ///
     /// Derived, so that several devices make one post. Its last bytes mark it, so it can be recognised without a lookup.
     pub fn automated(run: DocumentId, step: u32, follow_up: bool) -> Self {
-        let [a, b, c, d, e, f, g, h, i, j, k, l, ..] = DocumentId::of(&format!("post/{step}"), run.0).0.into_bytes();
-        let [m, n, o, p] = if follow_up { Self::FOLLOW_UP } else { Self::AUTOMATED };
-        Self(Uuid::from_bytes([a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p]))
+        let kind = if follow_up { PostKind::FollowUp } else { PostKind::Automated };
+        kind.id(DocumentId::of(&format!("post/{step}"), run.0).0.as_u128())
     }
 
-    /// Whether a rule made this post.
-    pub fn is_automated(self) -> bool {
-        self.is_follow_up()
-            || self.is_automated_repost()
-            || (self.0.get_version_num() == 8 && self.0.as_bytes().ends_with(&Self::AUTOMATED))
-    }
-
-    /// Whether it is a rule's reply to another post.
-    pub fn is_follow_up(self) -> bool {
-        self.0.get_version_num() == 8 && self.0.as_bytes().ends_with(&Self::FOLLOW_UP)
-    }
-}
-
-impl PostId {
     /// The id of the draft that "Plan my week" makes for a persona's slot.
     ///
     /// Derived, so that two computers fill a slot once. `round` grows when the slot's draft was discarded or moved.
     pub fn for_slot(persona: PersonaId, at: jiff::Timestamp, round: u32) -> Self {
         let slot = DocumentId::of(&format!("slot/{}/{round}", at.as_second()), persona.0);
-        let [a, b, c, d, e, f, g, h, i, j, k, l, ..] = slot.0.into_bytes();
-        Self(Uuid::from_bytes([a, b, c, d, e, f, g, h, i, j, k, l, b'p', b'l', b'a', b'n']))
-    }
-
-    /// Whether "Plan my week" made this post.
-    pub const fn is_from_plan(self) -> bool {
-        self.0.get_version_num() == 8 && matches!(self.0.as_bytes(), [.., b'p', b'l', b'a', b'n'])
+        PostKind::Planned.id(slot.0.as_u128())
     }
 }
 

@@ -4,8 +4,8 @@ use std::ops::RangeInclusive;
 
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
-use uuid::Uuid;
 
+use crate::PostKind;
 use crate::account::Account;
 use crate::id::{ConversationId, DocumentId, PersonId, PostId};
 use crate::inbox::{Mismatch, Readers};
@@ -232,24 +232,17 @@ impl Draft {
     }
 }
 
-/// A reply's id is 80 bits derived from its conversation, 16 bits for its turn, and this marker.
-const MARKER: [u8; 4] = *b"answ";
-
+/// A reply's id is 80 bits derived from its conversation, 16 bits for its turn, and its kind's marker.
 impl PostId {
     /// Two members who answer a conversation in the same state choose the same id, and so only one succeeds.
     pub fn reply(conversation: ConversationId, turn: u16) -> Self {
         let prefix = DocumentId::of("reply", conversation.uuid()).uuid().as_u128() & (u128::MAX << 48);
-        Self::new(Uuid::from_u128(prefix | (u128::from(turn) << 32) | u128::from(u32::from_be_bytes(MARKER))))
+        PostKind::Reply.id(prefix | (u128::from(turn) << 32))
     }
 
     /// Contains the ids of all replies in a conversation.
     pub fn replies(conversation: ConversationId) -> RangeInclusive<Self> {
         Self::reply(conversation, 0)..=Self::reply(conversation, u16::MAX)
-    }
-
-    /// Whether it answers a message in the inbox.
-    pub fn is_reply(self) -> bool {
-        self.uuid().get_version_num() == 8 && self.uuid().as_bytes().ends_with(&MARKER)
     }
 
     /// A reply's position among the replies in its conversation.

@@ -219,7 +219,7 @@ impl Remote {
 impl Job {
     /// Whether one request carries all of it, so that a scheduler can take it. A service takes a whole thread (ADR 160).
     pub fn is_one_request(&self, account: &Account) -> bool {
-        self.is_single_post() || (account.service().is_some() && !self.post.is_follow_up() && self.post.is_original())
+        self.is_single_post() || (account.service().is_some() && self.post.is_standalone())
     }
 
     /// Whether `remote`, as the first part, stands for the whole thread. The account isn't asked, because it may have been switched.

@@ -49,7 +49,7 @@ pub(super) async fn posts_of(engine: &Engine, persona: Option<PersonaId>) -> Res
     let rows = engine.store.bulk_query(OWN_POSTS, values).await.map_err(|error| storage(&error))?;
     let results = engine.post_results(&Filter { persona, ..Filter::default() }, None, None, MEASURED_MAX).await?;
     let own = rows.iter().filter_map(|row| {
-        let id = Some(row.get::<String>(0).ok()?.parse().ok().filter(|id: &PostId| !id.is_repost())?);
+        let id = Some(row.get::<String>(0).ok()?.parse().ok().filter(|id: &PostId| id.is_original())?);
         let measured = results.iter().filter(|result| result.measured.post == id);
         Some(OwnPost {
             id,

@@ -28,11 +28,8 @@ struct Published {
 
 impl Published {
     async fn load(engine: &Engine, id: PostId) -> Result<Self, ApiError> {
-        let post = match engine.record(Key::Post(id)).await? {
-            Record::Post(post) if id.is_original() => post,
-            _ if id.is_repost() => return Err(Reject::IsRepost.into()),
-            _ => return Err(if id.is_edit() { Reject::IsEdit } else { Reject::IsReply }.into()),
-        };
+        let Record::Post(post) = engine.record(Key::Post(id)).await? else { return Err(Reject::NotFound.into()) };
+        id.require_original()?;
         let edits = engine.store.edits_of(id).await.map_err(|error| storage(&error))?;
         let ids: Vec<PostId> = edits.iter().map(|edit| edit.id).chain([id]).collect();
         let jobs = engine.store.jobs_of_posts(&ids).await.map_err(|error| storage(&error))?;

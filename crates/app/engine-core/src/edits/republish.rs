@@ -28,7 +28,7 @@ async fn republish_post(call: &Call, command: RepublishPost) -> Result<Republish
         [place] => place,
         _ => return Err(refuse("This post was published to several accounts. Name one in account.")),
     };
-    if post.id.is_follow_up() {
+    if !post.id.is_standalone() {
         return Err(refuse(engine.texts().edits.follow_up()));
     }
     let base = post.draft.text_for(account.id, command.part).and(post.draft.content_for(account.id)).cloned();

@@ -60,6 +60,11 @@ async fn preview_series(_: &Call, command: PreviewSeries) -> Result<SeriesPrevie
 async fn repeat_post(call: &Call, command: RepeatPost) -> Result<SeriesWritten, ApiError> {
     let RepeatPost { post, read, rule, when } = command;
     let (engine, now) = (&call.engine, call.engine.now());
+    post.require_original()?;
+    // its repetitions would answer nothing
+    if !post.is_standalone() {
+        return Err(ApiError::new(contract::Code::BadRequest, engine.texts().edits.follow_up()));
+    }
     let walk = move || {
         let zone = zone(&when.zone)?;
         let recurrence = Recurrence::read(&rule, when.local, &zone)?;

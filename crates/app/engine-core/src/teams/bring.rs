@@ -9,7 +9,6 @@ use contract::{ApiError, Code};
 use domain::account::Account;
 use domain::document::Write;
 use domain::document::image_card::ImageCard;
-use domain::document::subtitles::Subtitles;
 use domain::id::{AccountId, MediaId, OrganisationId, PersonaId, PostId};
 use domain::mutation::PostsChange;
 use domain::people::PersonaText;
@@ -175,9 +174,7 @@ impl<'a> Going<'a> {
 
     async fn bring(&mut self, id: PostId, keep: bool, brought: &mut Brought) -> Result<(), ApiError> {
         let Record::Post(post) = self.own.record(Key::Post(id)).await? else { return Err(Reject::NotFound.into()) };
-        if id.is_repost() {
-            return Err(Reject::IsRepost.into());
-        }
+        id.require_original()?;
         let (there, known) = place(self.team, self.organisation, id).await?;
         let is_there = known.is_some();
         // what was moved is deleted here: asked for once more it was done
@@ -296,12 +293,17 @@ impl<'a> Going<'a> {
         if !copied?? {
             return Err(Reject::MediaMissing.into());
         }
+        let own = self
+            .personas
+            .iter()
+            .find(|(_, text)| persona.is_some() && self.theirs.get(&named(text)) == persona.as_ref());
+        let media = self.own.described_only_by(own.map(|(id, _)| *id), media).await?;
         // its folder, source and owners mean nothing in another workspace
         let owners = domain::owners::Owners::of(persona);
         let media = domain::media::Media { folder: String::new(), made_from: None, deleted: false, owners, ..media };
         self.team.mutate(Mutation::AddMedia { media }).await?;
-        if let Some(subtitles) = self.own.document::<Subtitles>(Subtitles::id_of(id)).await? {
-            self.team.save_document(Some(subtitles.id), &subtitles.text, None).await?;
+        for text in self.own.file_subtitles(&[id].into()).await? {
+            self.team.record_file_text(&text).await?;
         }
         Ok(true)
     }

@@ -90,7 +90,7 @@ async fn campaign_posts(engine: &Engine, request: &GetInsights) -> Result<(Vec<D
         let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
         let mut jobs = engine.store.jobs_of_posts(&ids).await.map_err(|error| storage(&error))?;
         jobs.retain(|job| filter.accounts.is_empty() || filter.accounts.contains(&job.account));
-        for row in rows.iter().filter(|row| !row.id.is_repost()) {
+        for row in rows.iter().filter(|row| row.id.is_original()) {
             if jobs.iter().any(|job| job.post == row.id && job.state == JobState::Published) {
                 published.extend(row.due_at.map(|at| zone.to_datetime(at).date()));
             } else if row.status.is_ahead() {

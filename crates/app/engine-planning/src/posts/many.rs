@@ -108,11 +108,14 @@ async fn duplicate_posts(call: &Call, command: DuplicatePosts) -> Result<PostsCh
     let done = call.engine.mutate(Mutation::ImportPosts { posts: copies, keys }).await?;
     let mut answer = PostsChanged { left, undo: done.undo(), ..summary(&done.writes, &before) };
     // the reposts that a copy plans are no copies
-    answer.changed.retain(|post| !post.is_repost());
+    answer.changed.retain(|post| post.is_original());
     Ok(answer)
 }
 
 fn copy_of(original: &Post, post: PostId, days: Option<i32>) -> Result<ImportedPost, Reject> {
+    original.id.require_original()?;
+    // the copy of a follow-up answers nothing, so it stays a draft
+    let days = days.filter(|_| original.id.is_standalone());
     let later = |days: i32| {
         let schedule = original.schedule.as_ref().ok_or(Reject::NotScheduled)?;
         // scheduling the copy signs it off, and must not send what was held back or turned down

@@ -23,7 +23,7 @@ async fn find_repeats(call: &Call, command: FindRepeats) -> Result<Vec<Repeat>, 
         return Err(Reject::NotFound.into());
     };
     let mut repeats = Vec::new();
-    if matches!(post.status, PostStatus::Publishing | PostStatus::Published) || post.id.is_repost() {
+    if matches!(post.status, PostStatus::Publishing | PostStatus::Published) || !post.id.is_original() {
         return Ok(repeats);
     }
     let planned = post.schedule.as_ref().map(|schedule| schedule.at);

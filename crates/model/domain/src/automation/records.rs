@@ -259,7 +259,7 @@ impl Managed for Run {
 impl Run {
     /// The post that a follow-up replies to: the run's own, or else the one that started it.
     pub fn parent(&self) -> Option<PostId> {
-        self.post.filter(|post| !post.is_repost()).or(self.item.post)
+        self.post.filter(|post| post.is_original()).or(self.item.post)
     }
 
     /// Characters of `detail` and `notice`.

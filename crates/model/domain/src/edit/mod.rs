@@ -8,9 +8,9 @@ use std::ops::RangeInclusive;
 
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
-use uuid::Uuid;
 
 pub use self::rules::{EditRules, Obstacle, obstacle};
+use crate::PostKind;
 use crate::account::Account;
 use crate::document::contact::Contact;
 use crate::hash::ContentHash;
@@ -132,28 +132,17 @@ impl Draft {
     }
 }
 
-/// An edit's id is 80 bits derived from its post, 16 bits for its turn, and this marker.
-const MARKER: [u8; 4] = *b"edit";
-
+/// An edit's id is 80 bits derived from its post, 16 bits for its turn, and its kind's marker.
 impl PostId {
     /// The id of this post's edit number `turn`, from 0.
     #[must_use]
     pub fn edit(self, turn: u16) -> Self {
         let prefix = DocumentId::of("edit", self.uuid()).uuid().as_u128() & (u128::MAX << 48);
-        Self::new(Uuid::from_u128(prefix | (u128::from(turn) << 32) | u128::from(u32::from_be_bytes(MARKER))))
+        PostKind::Edit.id(prefix | (u128::from(turn) << 32))
     }
 
     /// Contains the ids of all its edits.
     pub fn edits(self) -> RangeInclusive<Self> {
         self.edit(0)..=self.edit(u16::MAX)
-    }
-
-    pub fn is_edit(self) -> bool {
-        self.uuid().get_version_num() == 8 && self.uuid().as_bytes().ends_with(&MARKER)
-    }
-
-    /// Neither a reply nor an edit, which lists and counts of posts leave out.
-    pub fn is_listed(self) -> bool {
-        !self.is_reply() && !self.is_edit()
     }
 }

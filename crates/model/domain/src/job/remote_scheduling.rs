@@ -168,7 +168,7 @@ impl RemoteChange {
 impl Job {
     /// Schedulers don't publish replies, so a thread or a first comment can't be scheduled remotely.
     pub fn is_single_post(&self) -> bool {
-        self.parts.len() == 1 && !self.post.is_follow_up() && self.post.is_original()
+        self.parts.len() == 1 && self.post.is_standalone()
     }
 
     /// Whether a scheduler may have a copy that must not go out any more.

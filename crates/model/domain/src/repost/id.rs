@@ -5,17 +5,16 @@ use std::ops::RangeInclusive;
 use uuid::Uuid;
 
 use super::Original;
+use crate::PostKind;
 use crate::id::{AccountId, DocumentId, PostId};
 
-/// An id is 48 bits derived from the original, 48 bits from a seed, and one of these markers.
-const BY_PERSON: [u8; 4] = *b"rpst";
-const BY_RULE: [u8; 4] = *b"rrul";
+/// An id is 48 bits derived from the original, 48 bits from a seed, and its kind's marker.
 const SEED_BITS: u128 = (1 << 80) - 1;
 
 impl Original {
     /// The id of a new repost of it.
     pub fn repost_id(&self, seed: Uuid) -> PostId {
-        self.id(seed, BY_PERSON)
+        self.id(seed, PostKind::Repost)
     }
 
     /// Contains the ids of all its reposts, and rarely others.
@@ -31,10 +30,10 @@ impl Original {
         derived.uuid().as_u128() & !SEED_BITS
     }
 
-    fn id(&self, seed: Uuid, marker: [u8; 4]) -> PostId {
+    fn id(&self, seed: Uuid, kind: PostKind) -> PostId {
         // the derived seed brings the UUID's version and variant along
-        let seed = DocumentId::of("repost", seed).uuid().as_u128() & SEED_BITS & (u128::MAX << 32);
-        PostId::new(Uuid::from_u128(self.prefix() | seed | u128::from(u32::from_be_bytes(marker))))
+        let seed = DocumentId::of("repost", seed).uuid().as_u128() & SEED_BITS;
+        kind.id(self.prefix() | seed)
     }
 }
 
@@ -48,23 +47,6 @@ impl PostId {
     /// The id of the repost that a step of a rule's run makes of it.
     #[must_use]
     pub fn automated_repost(self, run: DocumentId, step: u32) -> Self {
-        Original::Post(self).id(Self::automated(run, step, false).uuid(), BY_RULE)
-    }
-
-    pub fn is_repost(self) -> bool {
-        self.is_automated_repost() || self.has_marker(BY_PERSON)
-    }
-
-    pub(crate) fn is_automated_repost(self) -> bool {
-        self.has_marker(BY_RULE)
-    }
-
-    /// A post with content of its own: no reply, edit or repost. Only these count in figures.
-    pub fn is_original(self) -> bool {
-        self.is_listed() && !self.is_repost()
-    }
-
-    fn has_marker(self, marker: [u8; 4]) -> bool {
-        self.uuid().get_version_num() == 8 && self.uuid().as_bytes().ends_with(&marker)
+        Original::Post(self).id(Self::automated(run, step, false).uuid(), PostKind::AutomatedRepost)
     }
 }

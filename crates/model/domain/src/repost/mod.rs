@@ -176,7 +176,7 @@ pub type Deliveries<'a> = [(&'a Job, Network)];
 /// Why it can't repost this post.
 pub fn source_for<'a>(account: &Account, original: &Post, deliveries: &Deliveries<'a>) -> Result<&'a Job, Obstacle> {
     account.repost_obstacle().map_or(Ok(()), Err)?;
-    let is_plain = original.id.is_listed() && !original.id.is_repost();
+    let is_plain = original.id.is_original();
     let live = deliveries.iter().filter(|(job, network)| is_plain && *network == account.network && job.is_live());
     let is_public = |job: &Job| {
         original.draft.content_for(job.account).is_some_and(|content| content.is_public_on(account.network))

@@ -104,11 +104,12 @@ pub(super) fn excerpt(text: &str) -> String {
 
 /// "Post", "Reply" or "Edit".
 pub(super) fn noun(post: &Post) -> &'static str {
+    use domain::PostKind::*;
     let t = current().phone;
-    match post.id {
-        id if id.is_reply() => t.reply(),
-        id if id.is_edit() => t.edit(),
-        _ => t.post(),
+    match post.id.kind() {
+        Reply => t.reply(),
+        Edit => t.edit(),
+        Plain | Planned | Automated | Republished | FollowUp | Repost | AutomatedRepost => t.post(),
     }
 }
 
