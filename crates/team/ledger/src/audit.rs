@@ -170,7 +170,11 @@ pub async fn replay(organisation: OrganisationId, tx: &mut dyn OrgTx, rules: Rul
             };
             batch.expected = Some(line.result);
             // an entry doesn't say which version judged it, and during an upgrade two take turns
-            for edition in Edition::ALL {
+            let earlier = Edition::ALL.map(|edition| match edition {
+                Edition::Current => (edition, domain::apply_0_4 as Rules),
+                Edition::V0_3 | Edition::V0_2 => (edition, rules),
+            });
+            for (edition, rules) in std::iter::once((Edition::Current, rules)).chain(earlier) {
                 let context = Context { edition, ..context };
                 if batch.judge(empty.as_mut(), rules, &context, line.client, &sealed).await?.is_err()
                     || !batch.log.is_empty()

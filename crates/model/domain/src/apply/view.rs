@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Context, Decided, Halt};
+use super::{Context, Decided, Edition, Halt};
 use crate::id::{AccountId, PersonaId};
 use crate::mutation::Mutation;
 use crate::owners::Links;
@@ -57,12 +57,22 @@ pub(super) struct View<'a> {
     limited: Option<&'a Member>,
     /// An account is in reach only as long as a persona of the member speaks through it.
     by_persona: bool,
+    as_0_4: bool,
 }
 
 impl<'a> View<'a> {
     /// Everything, for a question that nobody asks in their own name.
     pub(super) const fn all(context: &'a Context, set: &'a WorkingSet) -> Self {
-        Self { set, context, limited: None, by_persona: false }
+        Self { set, context, limited: None, by_persona: false, as_0_4: false }
+    }
+
+    pub(super) const fn replaying_0_4(self, as_0_4: bool) -> Self {
+        Self { as_0_4, ..self }
+    }
+
+    /// Whether the changes to the rules since 0.4 apply. They do, except while an older log is replayed.
+    pub(super) fn is_after_0_4(self) -> bool {
+        !self.as_0_4 && self.context.edition == Edition::Current
     }
 
     /// What the actor may see of `set`, to do `mutation`; refused if the role does not let them do it at all.
@@ -104,7 +114,7 @@ impl<'a> View<'a> {
     where
         'a: 'b,
     {
-        View::of(context, self.set, mutation)
+        Ok(View::of(context, self.set, mutation)?.replaying_0_4(self.as_0_4))
     }
 
     /// `None`: it is not there, or the actor must not know that it is.
@@ -222,7 +232,8 @@ impl<'a> View<'a> {
     /// Of what goes with a post the post decides, as it is among `writes` or else as it was loaded.
     fn scope(self, record: &Record, writes: &[Record]) -> Decided<Option<Scope>> {
         Ok(match self.context.edition.home(record) {
-            Home::Scope(scope) => Some(scope),
+            Home::Scope(scope) if !self.is_after_0_4() => Some(scope.in_0_4()),
+            Home::Scope(scope) => Some(self.limited.map_or(scope, |member| scope.for_member(member, record))),
             Home::Post(id) => {
                 let written = writes.iter().find(|written| written.key() == Key::Post(id));
                 let post = match written {
