@@ -4,3 +4,4 @@ workspace-name = Always-on workspace
 publisher-name = Always-on machine
 moved = Your workspace is now on the machine
 moved-what = Open it from the menu at the top of the sidebar.
+sent-before-restore = It may have been published before the team server was restored. Check the account before you retry.

@@ -51,8 +51,18 @@ impl Speaker {
 
 impl Draft {
     /// `now` takes the place of whoever speaks here, whom `before` names: with its accounts, its tags and its signature. Accounts
-    /// that were picked by hand stay; without a persona all do.
+    /// that were picked by hand stay; without a persona all do. From one persona to another, only the accounts that the post
+    /// then goes to keep their planned reposts.
     pub fn speak(&mut self, now: &Speaker, before: &[Speaker]) {
+        let changes_client = self.persona.zip(now.persona).is_some_and(|(old, new)| old != new);
+        self.speak_keeping_reposts(now, before);
+        if changes_client {
+            let targets: Vec<AccountId> = self.targets.iter().map(|target| target.account).collect();
+            self.replace_reposters(|account, _| targets.contains(&account).then_some(account));
+        }
+    }
+
+    pub(crate) fn speak_keeping_reposts(&mut self, now: &Speaker, before: &[Speaker]) {
         let before = before.iter().find(|speaker| speaker.persona == self.persona);
         let leaves = |account: &AccountId| {
             before.is_some_and(|before| before.accounts.contains(account)) && !now.accounts.contains(account)

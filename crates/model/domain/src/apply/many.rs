@@ -11,7 +11,7 @@ use super::posts::{
 use super::{Authority, Context, Decided, Halt, View, bounded, bounded_count};
 use crate::hash::ContentHash;
 use crate::id::{AccountId, JobId, PersonaId, PostId};
-use crate::job::{Job, JobState, plus};
+use crate::job::{Job, JobState};
 use crate::link_tags::LinkTags;
 use crate::mutation::{Keep, Mutation, PartKeys, PostsChange, Stood, When};
 use crate::people::Persona;
@@ -178,7 +178,11 @@ fn one(context: &Context, set: View<'_>, old: &Post, change: &PostsChange, keys:
                 return Ok(WriteSet::new());
             }
             let mut draft = old.draft.clone();
-            draft.speak(now, before);
+            if set.is_after_0_4() {
+                draft.speak(now, before);
+            } else {
+                draft.speak_keeping_reposts(now, before);
+            }
             edit(context, set, old, draft)
         }
         PostsChange::Label { label, on } => {
@@ -193,13 +197,14 @@ fn one(context: &Context, set: View<'_>, old: &Post, change: &PostsChange, keys:
         | PostsChange::RemoveAccount { .. }
         | PostsChange::ReplaceAccount { .. }
         | PostsChange::ReplaceText { .. } => {
-            let draft = change.edited(&old.draft);
+            let mut draft = change.edited(&old.draft);
+            if set.is_after_0_4() {
+                change.move_reposts(&old.draft, &mut draft, |key| set.get(key).flatten());
+            }
             if draft == old.draft {
                 return Ok(WriteSet::new());
             }
-            if old.id.is_repost() {
-                return Err(Reject::IsRepost.into());
-            }
+            old.id.require_original()?;
             if draft.targets.is_empty() && !old.draft.targets.is_empty() {
                 return Err(Reject::NoAccounts.into());
             }
@@ -262,7 +267,7 @@ fn plan(context: &Context, set: View<'_>, old: &Post, when: &When, keys: PartKey
 }
 
 fn move_to(context: &Context, set: View<'_>, old: &Post, when: &When, keys: PartKeys) -> Decided {
-    let schedule = Some(planned(context, when)?);
+    let schedule = Some(planned(context, when, keys)?);
     if old.schedule == schedule {
         return Ok(WriteSet::new());
     }
@@ -377,7 +382,7 @@ fn put_back(context: &Context, set: View<'_>, old: &Post, stood: &Stood, keys: P
             }
             // a zone that there is, so not any text either
             schedule.moved().map_err(|error| Reject::Schedule { error })?;
-            if plus(schedule.at, super::posts::PAST_TOLERANCE_S) < context.now && !held {
+            if super::posts::was_past(context, schedule.at, keys) && !held {
                 return Err(Reject::InThePast.into());
             }
             let back = Post { schedule: Some(schedule.clone()), held: *held, ..touched(old, context.now) };

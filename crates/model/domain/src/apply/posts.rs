@@ -71,7 +71,12 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
         Mutation::SchedulePost { post, read, seen, when, keys } => {
             let old = set.post(*post)?;
             as_read(context, old, *read, *seen)?;
-            sign_off(context, set, Post { schedule: Some(planned(context, when)?), ..touched(old, context.now) }, *keys)
+            sign_off(
+                context,
+                set,
+                Post { schedule: Some(planned(context, when, *keys)?), ..touched(old, context.now) },
+                *keys,
+            )
         }
         Mutation::SignOff { post, read, seen, keys } => {
             let old = set.post(*post)?;
@@ -144,7 +149,10 @@ fn earlier(unread: &Merge, text: &Draft) -> Result<Vec<Draft>, Reject> {
     Ok(sides)
 }
 
-pub(super) const PAST_TOLERANCE_S: i64 = 60;
+/// "Now" was chosen a moment ago.
+const PAST_TOLERANCE_S: i64 = 60;
+/// How long a change may have waited for the team server and still count from when it was made.
+const OFFLINE_MAX_S: i64 = 7 * 24 * 60 * 60;
 
 pub(super) fn new(context: &Context, set: View<'_>, post: PostId, draft: &Draft) -> Decided<Post> {
     set.absent(Key::Post(post))?;
@@ -169,11 +177,20 @@ pub(super) fn new(context: &Context, set: View<'_>, post: PostId, draft: &Draft)
     })
 }
 
-pub(super) fn planned(context: &Context, when: &When) -> Result<Schedule, Reject> {
+pub(super) fn planned(context: &Context, when: &When, keys: PartKeys) -> Result<Schedule, Reject> {
     let (schedule, _) =
         Schedule::resolve(when.local, &when.zone, when.fold).map_err(|error| Reject::Schedule { error })?;
-    // "now" was chosen a moment ago
-    if plus(schedule.at, PAST_TOLERANCE_S) < context.now { Err(Reject::InThePast) } else { Ok(schedule) }
+    if was_past(context, schedule.at, keys) { Err(Reject::InThePast) } else { Ok(schedule) }
+}
+
+/// Whether `at` had passed when the user chose it, which is when the keys were made. A team server may hear of the choice much
+/// later. The post is then late like any other: only the server's own clock decides whether it still gets a ticket.
+pub(super) fn was_past(context: &Context, at: Timestamp, keys: PartKeys) -> bool {
+    let made_at = i64::try_from(keys.micros).ok().and_then(|micros| Timestamp::from_microsecond(micros).ok());
+    let has_waited = |made_at: &Timestamp| {
+        context.authority != Authority::Solo && (plus(context.now, -OFFLINE_MAX_S)..context.now).contains(made_at)
+    };
+    plus(at, PAST_TOLERANCE_S) < made_at.filter(has_waited).unwrap_or(context.now)
 }
 
 fn import(context: &Context, set: View<'_>, posts: &[ImportedPost], keys: PartKeys) -> Decided {
@@ -191,7 +208,7 @@ fn import(context: &Context, set: View<'_>, posts: &[ImportedPost], keys: PartKe
             writes.push(Record::Post(post));
             continue;
         };
-        writes.extend(sign_off(context, set, Post { schedule: Some(planned(context, when)?), ..post }, keys)?);
+        writes.extend(sign_off(context, set, Post { schedule: Some(planned(context, when, keys)?), ..post }, keys)?);
         keys = keys.skip(keys_of(&one.draft));
     }
     Ok(writes)
@@ -289,12 +306,7 @@ pub(super) fn sign_off(context: &Context, set: View<'_>, post: Post, keys: PartK
             return Err(Reject::AccountUnavailable { account: *account_id }.into());
         }
         let content = post.draft.sent_to(account).ok_or(Reject::NoAccounts)?;
-        let grace_s = match &post.draft.reply_to {
-            Some(to) => super::replies::obeys_rules(set, account, to, &content).map(|()| crate::reply::GRACE_S)?,
-            None if post.id.is_edit() => crate::edit::GRACE_S,
-            None if post.id.is_repost() => super::reposts::obeys_rules(account, &content).map(|()| account.grace_s)?,
-            None => obeys_rules(set, account, &content).map(|()| account.grace_s)?,
-        };
+        let grace_s = checked_grace(set, &post, account, &content)?;
         // from 1, as since the first version
         let first = used + 1;
         let parts = JobPart::all_of(&content, |n| keys.key(first + n));
@@ -328,6 +340,20 @@ pub(super) fn sign_off(context: &Context, set: View<'_>, post: Post, keys: PartK
     deliveries.extend(targets);
     let sign_off = SignOff { by: context.actor, at: context.now, hash };
     finish(set, Post { sign_off: Some(sign_off), deliveries: deliveries.into_iter().collect(), ..post }, jobs)
+}
+
+/// Checks the content by the rules for its kind, and returns how many seconds late it may go out.
+fn checked_grace(set: View<'_>, post: &Post, account: &Account, content: &Content) -> Decided<u32> {
+    use crate::PostKind::*;
+    Ok(match (&post.draft.reply_to, post.id.kind()) {
+        (Some(to), _) => super::replies::obeys_rules(set, account, to, content).map(|()| crate::reply::GRACE_S)?,
+        (None, Reply) => return Err(Reject::IsReply.into()),
+        (None, Edit) => crate::edit::GRACE_S,
+        (None, Repost | AutomatedRepost) => super::reposts::obeys_rules(account, content).map(|()| account.grace_s)?,
+        (None, Plain | Planned | Automated | Republished | FollowUp) => {
+            obeys_rules(set, account, content).map(|()| account.grace_s)?
+        }
+    })
 }
 
 fn obeys_rules<'a>(set: View<'a>, account: &Account, content: &'a Content) -> Result<(), super::Halt> {
@@ -440,6 +466,7 @@ pub(super) fn unschedule(context: &Context, set: View<'_>, old: &Post) -> Decide
     if out && jobs.is_empty() {
         return Err(Reject::AlreadySent.into());
     }
+    super::reposts::mark_unscheduled(set, old, &mut jobs);
     let changed = Post { held: false, ..touched(old, context.now) };
     finish(set, if out { changed } else { Post { schedule: None, sign_off: None, ..changed } }, jobs)
 }

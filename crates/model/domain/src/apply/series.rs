@@ -46,6 +46,11 @@ fn edit(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided {
     bounded_count(Field::Posts, except.len(), Ahead::PLACES_MAX)?;
     std::iter::once(draft).chain(except.values()).try_for_each(bounds)?;
     posts_of(set, series.made.iter().filter(|made| made.place >= *after).map(|made| made.post))?;
+    // the new text may add an account
+    set.need(series.made_after(*after).flat_map(|made| {
+        let targets = &except.get(&made.post).unwrap_or(draft).targets;
+        targets.iter().map(move |target| Key::Job(JobId::of(made.post, target.account)))
+    }))?;
     let says = |draft: &Draft| Some(ContentHash::of_seen(draft, None));
     let (mut writes, mut keys, mut all) = (WriteSet::new(), *keys, series.made.clone());
     for made in &mut all {
@@ -145,7 +150,7 @@ fn start(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided {
         Some(_) => return Err(Reject::Exists.into()),
         None => context.now,
     };
-    let schedule = Some(planned(context, when)?);
+    let schedule = Some(planned(context, when, *keys)?);
     let place = Some(Place { series: *series, local: when.local });
     let mut writes = sign_off(context, set, Post { schedule, place, ..touched(old, context.now) }, *keys)?;
     // another rhythm: what it was one of ends with it
@@ -193,7 +198,7 @@ fn take_back(context: &Context, set: View<'_>, mutation: &Mutation) -> Decided {
     match back {
         _ if first.deleted || out => {}
         Some(when) => {
-            let schedule = planned(context, when)?;
+            let schedule = planned(context, when, keys)?;
             // taking a start back signs only what had been signed off before it
             match (*signed, ContentHash::of(&stands.draft, schedule.at)) {
                 (Some(signed), Some(stands)) if signed == stands => {}

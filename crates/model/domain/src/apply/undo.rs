@@ -161,12 +161,12 @@ pub fn inverse(before: &WorkingSet, mutation: &Mutation) -> Option<Mutation> {
             new.then(|| Mutation::DeleteMedia { media: vec![media.id] })
         }
         Mutation::EditMedia { edits, base } => as_described(edits.iter().map(|edit| {
-            let old = media_of(before, edit.media)?.text();
+            let old = library::notes::text_before(before, edit.media, base.get(&edit.media))?;
             let new = library::edited(&old, &edit.text, base.get(&edit.media)).ok()?;
             Some((edit.media, old, new))
         })),
         Mutation::FileMedia { media, folder, tag } => as_described(media.iter().map(|media| {
-            let old = media_of(before, *media)?.text();
+            let old = library::notes::text_before(before, *media, None)?;
             let new = library::filed(old.clone(), folder.as_ref(), tag.as_ref()).ok()?;
             Some((*media, old, new))
         })),
@@ -371,7 +371,8 @@ fn change_back(before: &WorkingSet, posts: &[PostId], change: &PostsChange) -> O
         | PostsChange::ReplaceAccount { .. }
         | PostsChange::ReplaceText { .. } => {
             let earlier = |post: &Post| {
-                let (draft, made) = (Box::new(post.draft.clone()), Box::new(change.edited(&post.draft)));
+                let (draft, mut made) = (Box::new(post.draft.clone()), Box::new(change.edited(&post.draft)));
+                change.move_reposts(&draft, &mut made, |key| before.get(key).flatten());
                 let stood = if post.is_planned() { Stood::Signed { draft, made } } else { Stood::Said { draft, made } };
                 Earlier { post: post.id, stood }
             };

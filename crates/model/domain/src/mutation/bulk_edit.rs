@@ -3,6 +3,7 @@
 use super::PostsChange;
 use crate::id::AccountId;
 use crate::post::{Content, Draft, Target};
+use crate::record::{Key, Record};
 use crate::text::style::{Style, toggled};
 
 impl PostsChange {
@@ -54,6 +55,20 @@ impl PostsChange {
             _ => {}
         }
         draft
+    }
+
+    /// An account that leaves a post no longer reposts it. Its replacement does, if it can on the same network.
+    pub(crate) fn move_reposts<'a>(&self, old: &Draft, edited: &mut Draft, find: impl Fn(Key) -> Option<&'a Record>) {
+        let (Self::RemoveAccount { account: from } | Self::ReplaceAccount { from, .. }) = self else { return };
+        if old.content_for(*from).is_none() || edited.content_for(*from).is_some() {
+            return;
+        }
+        let to = self.added_account().map(Key::Account).and_then(find);
+        edited.replace_reposters(|account, network| match to {
+            _ if account != *from => Some(account),
+            Some(Record::Account(to)) if to.network == network && to.repost_obstacle().is_none() => Some(to.id),
+            _ => None,
+        });
     }
 }
 

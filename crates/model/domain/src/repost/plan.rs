@@ -28,6 +28,12 @@ impl Options {
         Some(Plan { accounts, minutes: self.minutes(network, MINUTES)? })
     }
 
+    fn set_repost_plan(&mut self, network: Network, accounts: BTreeSet<AccountId>, minutes: u32) {
+        let is_used = !accounts.is_empty();
+        self.set(network, BY, is_used.then(|| OptionValue::List(accounts.iter().map(ToString::to_string).collect())));
+        self.set(network, MINUTES, is_used.then_some(OptionValue::Number(minutes)));
+    }
+
     /// Whether an entry of `repost_by` isn't an account's id.
     pub(crate) fn has_bad_repost_plan(&self, network: Network) -> bool {
         self.effective(network, BY).is_some_and(|by| by.entries().iter().any(|id| id.parse::<AccountId>().is_err()))
@@ -48,10 +54,21 @@ impl Draft {
         for content in std::iter::once(&mut self.base).chain(variants) {
             for network in Network::ALL.into_iter().filter(|network| network.has_reposts()) {
                 let own = accounts.iter().filter(|(_, on)| *on == network);
-                let ids: BTreeSet<String> = own.map(|(account, _)| account.to_string()).collect();
-                let is_used = !ids.is_empty();
-                content.options.set(network, BY, is_used.then(|| OptionValue::List(ids.into_iter().collect())));
-                content.options.set(network, MINUTES, is_used.then_some(OptionValue::Number(minutes)));
+                content.options.set_repost_plan(network, own.map(|(account, _)| *account).collect(), minutes);
+            }
+        }
+    }
+
+    /// Replaces or removes each account of the plan.
+    pub(crate) fn replace_reposters(&mut self, replace: impl Fn(AccountId, Network) -> Option<AccountId>) {
+        let variants = self.targets.iter_mut().filter_map(|target| target.variant.as_mut());
+        for content in std::iter::once(&mut self.base).chain(variants) {
+            for network in Network::ALL {
+                let Some(plan) = content.options.repost_plan(network) else { continue };
+                let accounts: BTreeSet<_> = plan.accounts.iter().filter_map(|id| replace(*id, network)).collect();
+                if accounts != plan.accounts {
+                    content.options.set_repost_plan(network, accounts, plan.minutes);
+                }
             }
         }
     }

@@ -12,8 +12,8 @@ use contract::ApiError;
 use contract::backup::RestoreFinding;
 use contract::machine::MachineProblem;
 use domain::id::{AccountId, JobId};
-use domain::job::{Job, RemoteStep, plus};
-use domain::{Key, Record};
+use domain::job::{Job, Lookup, Outcome, Reason, RemoteStep, plus};
+use domain::{Key, Mutation, Record};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -22,13 +22,15 @@ use super::{DOUBTS, Doubts, LOCK, read, record, review};
 use crate::engine::Engine;
 use crate::errors::{storage, storage_io, vault};
 use crate::locks::FileLock;
-use crate::publisher::{BATCH, notices, unconfirmed};
+use crate::publisher::{BATCH, notices, step, unconfirmed};
 
 const STAMP: &str = "publisher_stamp";
 const GAP: &str = "restore_gap";
 const STAMP_EVERY_S: i64 = 60 * 60;
 /// After a restore, rules get this long to catch up on what they may have handled before.
 const CATCH_UP_S: i64 = 15 * 60;
+/// Reports and look-ups of one post.
+const HISTORY_MAX: u64 = 1_000;
 /// How long the networks get to list their posts after an ordinary start.
 const LOOK_MAX: Duration = Duration::from_secs(60);
 
@@ -164,12 +166,53 @@ async fn after_start(engine: &Engine) -> Result<(), ApiError> {
     Ok(())
 }
 
+fn key_at(at: Timestamp) -> String {
+    domain::text::tid(u64::try_from(at.as_microsecond()).unwrap_or(0), 0)
+}
+
+/// A restored server refuses a report that arrives before its post does, and then has a delivery without any ticket. Returns
+/// whether this computer's own history says that it was sent.
+async fn report_again(engine: &Engine, job: &Job) -> Result<bool, ApiError> {
+    let history = engine.store.mutations_of_post(job.post, &["report", "looked_up"], HISTORY_MAX).await;
+    let mut sent_at = None;
+    for entry in history.map_err(|error| storage(&error))? {
+        let Ok(mutation) = serde_json::from_value::<Mutation>(entry.data) else { continue };
+        let (id, is_out) = match &mutation {
+            Mutation::Report { job, outcome: Outcome::Published { .. }, .. }
+            | Mutation::LookedUp { job, found: Lookup::Found { .. } } => (*job, true),
+            Mutation::Report { job, outcome: Outcome::Ambiguous { .. }, .. } => (*job, false),
+            _ => continue,
+        };
+        if id != job.id {
+            continue;
+        }
+        sent_at = Some(entry.at);
+        if is_out && step(engine, mutation).await.is_some() {
+            return Ok(true);
+        }
+    }
+    let Some(sent_at) = sent_at else { return Ok(false) };
+    // a later sign-off is the user's decision
+    let is_decided = job.parts.first().is_some_and(|part| part.key > key_at(sent_at));
+    if is_decided {
+        return Ok(false);
+    }
+    let reason = Reason::NeverSent { detail: engine.texts().machine.sent_before_restore().to_owned() };
+    if let Some(stopped) = step(engine, Mutation::Stop { job: job.id, reason }).await {
+        notices::failed(engine, &stopped).await;
+    }
+    Ok(true)
+}
+
 /// Members' computers resend what a restored server has lost, and rules repeat their work, so an old "Publish now" can arrive
 /// at any time. A delivery's key tells when it was asked for. Returns whether the delivery must not be sent.
 #[boxed::boxed]
 pub(crate) async fn stop_if_repeated(engine: &Engine, job: &Job) -> Result<bool, ApiError> {
     if engine.team.is_none() || job.begun() || job.released_at.is_some() || job.post.is_edit() {
         return Ok(false);
+    }
+    if job.attempt == 0 && report_again(engine, job).await? {
+        return Ok(true);
     }
     let Some(Gap { from, to }) = read::<Gap>(&engine.store, GAP).await? else { return Ok(false) };
     let Record::Post(post) = engine.record(Key::Post(job.post)).await? else { return Ok(false) };
@@ -178,7 +221,6 @@ pub(crate) async fn stop_if_repeated(engine: &Engine, job: &Job) -> Result<bool,
         Some(sign_off) if plus(sign_off.at, 1) < job.due_at => return Ok(false),
         _ => to,
     };
-    let key_at = |at: Timestamp| domain::text::tid(u64::try_from(at.as_microsecond()).unwrap_or(0), 0);
     let is_from_gap = job.parts.first().is_some_and(|part| (key_at(from)..key_at(to)).contains(&part.key));
     if !is_from_gap || !assigned(engine).await.contains(&job.account) {
         return Ok(false);

@@ -251,7 +251,7 @@ impl<'a> Work<'a> {
         if self.level < Level::Prepare {
             return Err(refuse(Why::LevelDraft));
         }
-        let time = planned(context, when)?;
+        let time = planned(context, when, keys)?;
         if time.at < plus(now, NOTICE_S) {
             return Err(refuse(Why::BadTime));
         }

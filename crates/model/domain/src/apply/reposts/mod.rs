@@ -2,10 +2,11 @@
 
 mod planned;
 
-pub(super) use self::planned::{check_plan, follow};
+pub(super) use self::planned::{check_plan, follow, mark_unscheduled};
 use super::approvals::organisation;
 use super::posts::{jobs_of, new, planned as planned_time, sign_off};
 use super::{Decided, View, bounded, bounded_count};
+use crate::PostKind;
 use crate::account::Account;
 use crate::id::{AccountId, JobId, PersonaId};
 use crate::job::Job;
@@ -22,7 +23,7 @@ fn refuse(account: &Account, why: Obstacle) -> Reject {
 
 pub(super) fn apply(set: View<'_>, repost: &NewRepost) -> Decided {
     let context = set.context();
-    if !repost.post.is_repost() || repost.post.is_automated() {
+    if repost.post.kind() != PostKind::Repost {
         return Err(Reject::IsRepost.into());
     }
     let ids: Vec<AccountId> = repost.accounts.iter().copied().collect();
@@ -31,7 +32,12 @@ pub(super) fn apply(set: View<'_>, repost: &NewRepost) -> Decided {
         Original::Link(url) => of_link(set, url, &ids)?,
     };
     let post = new(context, set, repost.post, &draft)?;
-    sign_off(context, set, Post { schedule: Some(planned_time(context, &repost.when)?), ..post }, repost.keys)
+    sign_off(
+        context,
+        set,
+        Post { schedule: Some(planned_time(context, &repost.when, repost.keys)?), ..post },
+        repost.keys,
+    )
 }
 
 /// Accounts that the actor may post to.

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::Timestamp;
 
 use super::{accounts, persona_for, refuse};
+use crate::PostKind;
 use crate::account::Account;
 use crate::apply::discard::is_out;
 use crate::apply::many::{hold, resume, undecided};
@@ -17,7 +18,7 @@ use crate::id::{AccountId, JobId, PostId};
 use crate::job::{Job, JobState, plus};
 use crate::mutation::{Mutation, PartKeys};
 use crate::post::{Draft, Post};
-use crate::record::{Key, Record, WriteSet};
+use crate::record::{Key, ReadSet, Record, WriteSet};
 use crate::reject::Reject;
 use crate::repost::{Obstacle, Plan, draft_of};
 use crate::schedule::Schedule;
@@ -114,37 +115,75 @@ pub(in crate::apply) fn follow(set: View<'_>, mutation: &Mutation, writes: &[Rec
     if set.context().edition != Edition::Current || matches!(mutation, Mutation::MoveWorkspace(_)) {
         return Ok(more);
     }
-    let mut posts = BTreeMap::new();
-    for record in writes {
-        if let Record::Post(post) = record {
-            posts.insert(post.id, post);
-        }
-    }
-    for post in posts.values().filter(|post| post.id.is_original() && !post.deliveries.is_empty()) {
-        // every rule that changes a post has read it
-        let old = if let Some(Some(Record::Post(old))) = set.get(Key::Post(post.id)) { Some(old) } else { None };
-        let (before, after) =
-            (old.map(|old| plans(set, &old.draft)).transpose()?.unwrap_or_default(), plans(set, &post.draft)?);
-        let sources: BTreeSet<AccountId> = before.keys().chain(after.keys()).copied().collect();
-        // one that the same mutation changes stays as the user wants it
-        for source in sources.into_iter().filter(|source| !posts.contains_key(&post.id.planned_repost(*source))) {
-            let key = Key::Job(JobId::of(post.id, source));
-            let stored = set.find(key)?;
-            let latest = writes.iter().rfind(|record| record.key() == key).or(stored);
-            let [stored, latest] =
-                [stored, latest].map(|job| if let Some(Record::Job(job)) = job { Some(job) } else { None });
-            let was = old.map(|old| wanted(set, old, stored, before.get(&source))).transpose()?.flatten();
-            let is = wanted(set, post, latest, after.get(&source))?;
-            if was != is {
-                match adjust(set, post, (post.id.planned_repost(source), latest), was.as_ref(), is) {
-                    // a repost that is on its way, or out, never keeps its post from changing
-                    Err(Halt::Reject(_)) => {}
-                    adjusted => more.extend(adjusted?),
-                }
+    let written: BTreeMap<Key, &Record> = writes.iter().map(|record| (record.key(), record)).collect();
+    // Every request for records restarts the mutation, so all posts ask together.
+    let mut missing = ReadSet::new();
+    for record in written.values() {
+        if let Record::Post(post) = record
+            && post.id.is_original()
+            && !post.deliveries.is_empty()
+        {
+            match follow_post(set, post, &written) {
+                Err(Halt::Need(keys)) => missing.extend(keys),
+                followed => more.extend(followed?),
             }
         }
     }
-    Ok(more)
+    set.need(missing).map(|()| more)
+}
+
+fn follow_post(set: View<'_>, post: &Post, written: &BTreeMap<Key, &Record>) -> Decided {
+    // every rule that changes a post has read it
+    let old = if let Some(Some(Record::Post(old))) = set.get(Key::Post(post.id)) { Some(old) } else { None };
+    let (before, after) =
+        (old.map(|old| plans(set, &old.draft)).transpose()?.unwrap_or_default(), plans(set, &post.draft)?);
+    set.need(before.iter().chain(&after).flat_map(|(source, plan)| {
+        let repost = post.id.planned_repost(*source);
+        let of_account = move |account: &AccountId| [Key::Account(*account), Key::Job(JobId::of(repost, *account))];
+        let others = [Key::Post(repost), Key::Job(JobId::of(post.id, *source))];
+        plan.accounts.iter().flat_map(of_account).chain(others).chain(post.draft.persona.map(Key::Persona))
+    }))?;
+    let mut writes = WriteSet::new();
+    for source in before.keys().chain(after.keys()).copied().collect::<BTreeSet<_>>() {
+        let (id, key) = (post.id.planned_repost(source), Key::Job(JobId::of(post.id, source)));
+        // one that the same mutation changes stays as the user wants it
+        if written.contains_key(&Key::Post(id)) {
+            continue;
+        }
+        let stored = set.find(key)?;
+        let [stored, latest] = [stored, written.get(&key).copied().or(stored)]
+            .map(|job| if let Some(Record::Job(job)) = job { Some(job) } else { None });
+        let was = old.map(|old| wanted(set, old, stored, before.get(&source))).transpose()?.flatten();
+        let is = wanted(set, post, latest, after.get(&source))?;
+        let adjusted = match is {
+            None if set.is_after_0_4() && !after.contains_key(&source) => remove(set, post, id, false),
+            _ if was == is => continue,
+            None => remove(set, post, id, set.is_after_0_4()),
+            Some(is) => adjust(set, post, (id, latest), was.as_ref(), is),
+        };
+        match adjusted {
+            // a repost that is on its way, or out, never keeps its post from changing
+            Err(Halt::Reject(_)) => {}
+            adjusted => writes.extend(adjusted?),
+        }
+    }
+    Ok(writes)
+}
+
+/// Deletes a repost. As long as its post has the plan, it `remembers` that the user held, unscheduled or deleted it.
+fn remove(set: View<'_>, original: &Post, id: PostId, remembers: bool) -> Decided {
+    let Some(Record::Post(repost)) = set.find(Key::Post(id))? else { return Ok(WriteSet::new()) };
+    let stays = remembers && is_dropped_by_user(set, repost)? && (repost.deleted || !original.deleted);
+    if stays || is_out(set, repost)? {
+        return Ok(WriteSet::new());
+    }
+    let (now, held) = (set.context().now, remembers && is_held_by_user(set, repost)?);
+    let mut jobs = cancel_open(set, repost, now)?;
+    if set.is_after_0_4() && !remembers {
+        let marked = jobs_of(set, repost)?.into_iter().filter(|job| is_unscheduled(job));
+        jobs.extend(marked.map(|job| Job { not_before: None, ..job.clone() }));
+    }
+    finish(set, Post { deleted: true, schedule: None, sign_off: None, held, ..touched(repost, now) }, jobs)
 }
 
 fn adjust(
@@ -152,27 +191,17 @@ fn adjust(
     original: &Post,
     (id, source): (PostId, Option<&Job>),
     was: Option<&Wanted>,
-    is: Option<Wanted>,
+    Wanted { signed, waits }: Wanted,
 ) -> Decided {
-    let (context, now) = (set.context(), set.context().now);
+    let context = set.context();
     let repost = if let Some(Record::Post(repost)) = set.find(Key::Post(id))? { Some(repost) } else { None };
-    let Some(Wanted { signed, waits }) = is else {
-        let Some(repost) = repost else { return Ok(WriteSet::new()) };
-        if is_out(set, repost)? {
-            return Ok(WriteSet::new());
-        }
-        let deleted = Post { deleted: true, schedule: None, sign_off: None, held: false, ..touched(repost, now) };
-        return finish(set, deleted, cancel_open(set, repost, now)?);
-    };
-    let is_held_by_user = match repost.filter(|repost| repost.held) {
-        Some(repost) => !jobs_of(set, repost)?.into_iter().any(is_held_for_original),
-        None => false,
-    };
+    let is_held_by_user = repost.map_or(Ok(false), |repost| is_held_by_user(set, repost))?;
+    let is_dropped = set.is_after_0_4() && repost.map_or(Ok(false), |repost| is_dropped_by_user(set, repost))?;
     // what this code deletes has no sign-off
     let is_stopped_by_user = |repost: &Post| repost.deleted == repost.sign_off.is_some();
     let mut writes = match (signed, repost) {
         (Some((draft, _)), Some(old))
-            if was.is_some() && is_stopped_by_user(old) && old.draft.targets == draft.targets =>
+            if (is_dropped || (was.is_some() && is_stopped_by_user(old))) && old.draft.targets == draft.targets =>
         {
             WriteSet::new()
         }
@@ -194,6 +223,28 @@ fn adjust(
         }
     }
     Ok(writes)
+}
+
+fn is_held_by_user(set: View<'_>, repost: &Post) -> Decided<bool> {
+    Ok(repost.held && !jobs_of(set, repost)?.into_iter().any(is_held_for_original))
+}
+
+/// Whether the user deleted or unscheduled it.
+fn is_dropped_by_user(set: View<'_>, repost: &Post) -> Decided<bool> {
+    Ok(if repost.sign_off.is_some() { repost.deleted } else { jobs_of(set, repost)?.into_iter().any(is_unscheduled) })
+}
+
+/// Once an unscheduled repost is deleted too, only this mark tells it from one that left with its post. Scheduling clears it.
+pub(in crate::apply) fn mark_unscheduled(set: View<'_>, post: &Post, jobs: &mut [Job]) {
+    if set.is_after_0_4() && post.id.kind() == PostKind::Repost {
+        for job in jobs.iter_mut().filter(|job| job.state == JobState::Cancelled) {
+            job.not_before = Some(job.due_at);
+        }
+    }
+}
+
+fn is_unscheduled(job: &Job) -> bool {
+    job.state == JobState::Cancelled && job.not_before == Some(job.due_at)
 }
 
 /// A user's hold never ends by itself, so ours is marked. `not_before` is otherwise empty on hold, and this value delays nothing.

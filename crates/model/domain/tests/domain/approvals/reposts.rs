@@ -3,15 +3,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use domain::approval::{ChainStep, Condition, Quorum, Verdict};
-use domain::id::{JobId, PersonaId, PostId};
+use domain::id::{JobId, PersonaId, PostId, SeriesId};
 use domain::job::{Decision, Outcome, Reason, Remote, plus};
-use domain::mutation::{PostsChange, When};
+use domain::mutation::{PartKeys, PostsChange, When};
 use domain::network::Network;
 use domain::people::PersonaText;
 use domain::post::{Post, PostStatus};
 use domain::repost::{NewRepost, Obstacle, Original};
+use domain::series::Ahead;
+use domain::speaker::Speaker;
 use domain::team::Personas;
-use domain::{Key, Mutation, Record, Reject};
+use domain::{Context, Key, Mutation, Record, Reject, Step, WorkingSet};
 use uuid::Uuid;
 
 use crate::office::*;
@@ -133,6 +135,139 @@ fn the_users_own_hold_of_a_planned_repost_outlasts_that_of_its_post() {
     for next in [PostsChange::Hold, PostsChange::Shift { days: 1 }, PostsChange::Resume] {
         office.done(EVE, &change(next));
         assert_eq!(post(&office, planned()).status, PostStatus::Held);
+    }
+}
+
+#[test]
+fn what_the_user_did_to_a_planned_repost_outlasts_its_posts_schedule_but_not_the_plan() {
+    use PostsChange::{Delete, Hold, Unschedule};
+    for own in [vec![Delete], vec![Hold], vec![Unschedule], vec![Unschedule, Delete]] {
+        for (deletes, plans_again) in [(false, false), (true, false), (false, true), (true, true)] {
+            let mut office = with_plan(Office::open());
+            for change in own.clone() {
+                let (posts, seen) = (vec![planned()], BTreeMap::new());
+                office.done(DAN, &Mutation::ChangePosts { posts, change, seen, keys: KEYS });
+            }
+            office.done(DAN, &change(if deletes { Delete } else { Unschedule }));
+            if deletes {
+                office.done(DAN, &Mutation::RestorePost { post: POST, as_draft: true, keys: KEYS });
+            }
+            if plans_again {
+                office.edit(DAN, draft("Rye is back."));
+                office.edit(DAN, planning("Rye is back."));
+            }
+            office.schedule(DAN, "2026-12-04T09:00:00");
+            let expected = match own[..] {
+                _ if plans_again => PostStatus::Scheduled,
+                [Hold] => PostStatus::Held,
+                _ => PostStatus::Draft,
+            };
+            assert_eq!(post(&office, planned()).status, expected, "{own:?} {deletes} {plans_again}");
+        }
+    }
+}
+
+#[test]
+fn an_account_that_leaves_a_post_leaves_its_plan_until_that_is_undone() {
+    let [first, second, mastodon] = [ACCOUNT, SECOND, OTHER_ACCOUNT].map(account_id);
+    let [cafe, gym] = [20, 21].map(|number| PersonaId::new(Uuid::from_u128(number)));
+    let speaker = |persona, account| Speaker { persona: Some(persona), accounts: vec![account], ..Speaker::default() };
+    for (edit, reposter) in [
+        (PostsChange::Speak { now: speaker(gym, second), before: vec![speaker(cafe, first)] }, None),
+        (PostsChange::ReplaceAccount { from: first, to: second }, Some(second)),
+        (PostsChange::ReplaceAccount { from: first, to: mastodon }, None),
+        (PostsChange::RemoveAccount { account: first }, None),
+    ] {
+        let mut office = with_plan(Office::open());
+        for persona in [cafe, gym] {
+            let text = PersonaText { name: persona.to_string(), ..Default::default() };
+            office.done(ADA, &Mutation::AddPersona { persona, text });
+        }
+        office.done(DAN, &change(PostsChange::AddAccount { account: mastodon }));
+        let mut old = domain::post::Draft { persona: Some(cafe), ..office.post().draft.clone() };
+        old.plan_reposts(&[(first, Network::Bluesky)], 120);
+        office.edit(DAN, old.clone());
+        office.sign(DAN);
+        let edit = change(edit);
+        let replayed = decided(&office, domain::apply_0_4, &edit).0;
+        let keeps_plan = |post: &Post| post.id == POST && post.draft.repost_plan() == old.repost_plan();
+        assert!(replayed.iter().any(|record| matches!(record, Record::Post(post) if keeps_plan(post))));
+
+        let undo = domain::inverse(&office.set, &edit).unwrap();
+        office.done(DAN, &edit);
+        assert_eq!(
+            office.post().draft.repost_plan().map(|plan| plan.accounts),
+            reposter.map(|id| BTreeSet::from([id]))
+        );
+        assert!(post(&office, planned()).deleted);
+        office.done(DAN, &undo);
+        assert_eq!((&office.post().draft, post(&office, planned()).status), (&old, PostStatus::Scheduled));
+    }
+}
+
+type Rules = fn(&Context, &WorkingSet, &Mutation) -> Step<Result<Vec<Record>, Reject>>;
+
+/// Starts without any record, as a database does. Also returns how often the rules asked for some.
+fn decided(office: &Office, rules: Rules, mutation: &Mutation) -> (Vec<Record>, usize) {
+    let (context, mut set, mut rounds) =
+        (Context::team(ORGANISATION, person(DAN), office.now), WorkingSet::default(), 0);
+    loop {
+        let step = match mutation.bound(&context, &set) {
+            Step::Done(bound) => rules(&context, &set, &bound),
+            Step::Need(keys) => Step::Need(keys),
+        };
+        match step {
+            Step::Done(writes) => return (writes.unwrap(), rounds),
+            Step::Need(keys) => keys.into_iter().for_each(|key| set.load(key, office.set.get(key).flatten().cloned())),
+        }
+        rounds += 1;
+    }
+}
+
+/// Each round starts the mutation again, and a team server gives up after 64.
+#[test]
+fn a_longer_series_with_reposts_takes_no_more_rounds_of_loading() {
+    let rounds = |days: usize| {
+        let (mut office, series) = (with_plan(Office::open()), SeriesId::new(Uuid::from_u128(8)));
+        let after = office.post().schedule.as_ref().unwrap().local;
+        let places = after.series(jiff::Span::new().days(1)).skip(1).take(days).collect();
+        let (ahead, rule) = (Ahead { places, complete: false }, "FREQ=DAILY".to_owned());
+        let when = When { local: after, zone: "UTC".to_owned(), fold: Default::default() };
+        let (read, mut draft) = (office.post().version, planning("Spelt is back."));
+        draft.targets[0].account = account_id(SECOND);
+        [
+            Mutation::StartSeries { series, post: POST, read, seen: None, rule, when, ahead, keys: KEYS },
+            Mutation::EditSeries { series, after, draft, except: BTreeMap::new(), keys: KEYS },
+            Mutation::StopSeries { series, after, moved: Vec::new() },
+        ]
+        .map(|mutation| {
+            let (writes, rounds) = decided(&office, domain::apply, &mutation);
+            assert!(writes.len() > 4 * days, "{}", mutation.name());
+            office.set.overlay(&writes);
+            rounds
+        })
+    };
+    assert_eq!(rounds(20), rounds(2));
+}
+
+#[test]
+fn a_time_is_in_the_past_only_if_it_was_when_the_member_chose_it() {
+    let Mutation::Repost(repost) = repost(Original::Link(LINK.to_owned())).1 else { panic!() };
+    let due: jiff::Timestamp = "2026-12-05T09:00:00Z".parse().unwrap();
+    for (chosen_s, arrives_s, is_accepted) in
+        [(0, 70, true), (-600, 86_400, true), (61, 70, false), (0, 8 * 86_400, false)]
+    {
+        let keys = PartKeys { micros: plus(due, chosen_s).as_microsecond().unsigned_abs(), clock_id: 1 };
+        let (mut office, when) = (with_plan(Office::open()), repost.when.clone());
+        office.now = plus(due, arrives_s);
+        let change = PostsChange::MoveTo { when: when.clone() };
+        for mutation in [
+            Mutation::SchedulePost { post: POST, read: office.post().version, seen: None, when, keys },
+            Mutation::ChangePosts { posts: vec![POST], change, seen: BTreeMap::new(), keys },
+            Mutation::Repost(NewRepost { keys, ..repost.clone() }),
+        ] {
+            assert_eq!(office.ask(DAN, &mutation).err(), (!is_accepted).then_some(Reject::InThePast));
+        }
     }
 }
 
