@@ -3,6 +3,7 @@
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 
+pub use crate::dependents::Dependents;
 use crate::id::PostId;
 use crate::job::{Job, JobState, StrayStanding};
 use crate::media::Media;
@@ -66,7 +67,11 @@ pub struct Cutoffs {
 impl Cutoffs {
     /// A reply is kept as long as messages are.
     fn of_post(&self, post: PostId) -> Option<Timestamp> {
-        if post.is_reply() { self.messages } else { self.posts }
+        use crate::PostKind::*;
+        match post.kind() {
+            Reply => self.messages,
+            Plain | Planned | Automated | Republished | FollowUp | Edit | Repost | AutomatedRepost => self.posts,
+        }
     }
 
     pub fn of(retention: Retention, now: Timestamp) -> Self {

@@ -8,6 +8,7 @@ use domain::account::Account;
 use domain::id::{AccountId, JobId};
 use domain::job::{Job, JobState, RemoteCopy, RemoteStep, plus};
 use domain::post::{Post, Visibility};
+use domain::repost::Source;
 use domain::text::compare::{Comparable, Likeness};
 use jiff::Timestamp;
 
@@ -47,13 +48,29 @@ impl<'a> Candidate<'a> {
         let content = post.draft.sent_to(account);
         let content = content.as_deref().unwrap_or(&post.draft.base);
         let text = content.outgoing().next()?.text.trim().to_owned();
-        let is_listed = content.visibility != Visibility::Private
-            && !(post.id.is_reply() || post.id.is_follow_up() || post.id.is_edit() || post.id.is_repost());
+        let is_listed = content.visibility != Visibility::Private && post.id.is_standalone();
         Some(Self { post, job, words: Comparable::of(&text), text, is_listed, step: None })
     }
 
     fn waiting(&self) -> Option<&'a Job> {
         self.job.filter(|job| job.state.is_open())
+    }
+
+    /// Whether a post on the network can be this one. A repost only has its original's text, and may have its key.
+    fn has_own_text(&self) -> bool {
+        use domain::PostKind::*;
+        match self.post.id.kind() {
+            Plain | Planned | Automated | Republished | FollowUp | Reply | Edit => true,
+            Repost | AutomatedRepost => false,
+        }
+    }
+
+    /// The delivery that it reposts.
+    fn source(&self, account: AccountId) -> Option<JobId> {
+        match self.post.draft.content_for(account)?.reposts()?.1 {
+            Source::Delivery { post, account } => Some(JobId::of(post, account)),
+            Source::Link(_) => None,
+        }
     }
 
     fn finding(
@@ -67,8 +84,9 @@ impl<'a> Candidate<'a> {
         let copy = job.and_then(|job| job.remote_copy.as_ref());
         let was_due = |job: &Job| job.begun() || job.due_at <= now;
         let has_same_words = unexplained.iter().any(|shown| self.words.compare(shown) != Likeness::Different);
-        let has_lookalike = (has_same_words && !self.post.id.is_repost())
-            || job.is_some_and(|job| evidence.scheduled.iter().any(|post| post.due_at == job.due_at));
+        let has_lookalike = self.has_own_text()
+            && (has_same_words
+                || job.is_some_and(|job| evidence.scheduled.iter().any(|post| post.due_at == job.due_at)));
         let is_target = self.post.draft.targets.is_empty() || self.post.draft.content_for(account.id).is_some();
         match &self.step {
             Some(RemoteStep::Accepted { .. }) => RestoreFinding::Scheduled,
@@ -90,8 +108,7 @@ fn assign(engine: &Engine, candidates: &mut [Candidate<'_>], evidence: &mut Evid
     evidence.published.retain(|found| {
         let shown = Comparable::of(&found.text);
         let distance = |one: &Candidate<'_>| {
-            // a repost has its original's text, and may have its key
-            let job = one.waiting().filter(|job| one.step.is_none() && !job.post.is_repost())?;
+            let job = one.waiting().filter(|_| one.step.is_none() && one.has_own_text())?;
             let has_key = job.parts.first().is_some_and(|part| found.remote.id.ends_with(&format!("/{}", part.key)));
             let is_on_time = (plus(job.due_at, -RemoteCopy::SKEW_S)..=job.latest_start()).contains(&found.at);
             // recurring posts share their text, so only the time tells them apart
@@ -108,9 +125,8 @@ fn assign(engine: &Engine, candidates: &mut [Candidate<'_>], evidence: &mut Evid
     });
     evidence.scheduled.retain(|found| {
         let shown = Comparable::of(&found.text);
-        for one in candidates
-            .iter_mut()
-            .filter(|one| one.step.is_none() && !one.post.id.is_repost() && one.words.is_same(&shown))
+        for one in
+            candidates.iter_mut().filter(|one| one.step.is_none() && one.has_own_text() && one.words.is_same(&shown))
         {
             let is_same = |job: &&Job| job.due_at.as_second() == found.due_at.as_second() && job.remote_copy.is_none();
             let Some(job) = one.waiting().filter(is_same) else { continue };
@@ -149,7 +165,7 @@ pub(super) async fn all(
         std::fs::read_dir(engine.folder.join(crate::teams::FOLDER)).is_ok_and(|mut all| all.next().is_some());
     let oldest =
         posts.iter().filter(|post| post.schedule.is_some()).map(|post| post.created_at).fold(backup_at, Ord::min);
-    let mut verdicts = Vec::new();
+    let (mut verdicts, mut sources, mut not_out) = (Vec::new(), Vec::new(), BTreeSet::new());
     for account in engine.store.accounts().await.map_err(|error| storage(&error))? {
         // Sendoff sends nothing to a manual account
         if account.is_by_hand() || posts.is_empty() || only.is_some_and(|only| !only.contains(&account.id)) {
@@ -170,7 +186,17 @@ pub(super) async fn all(
                 text: one.text.chars().take(80).collect(),
                 finding: one.finding(&account, &evidence, &unexplained, engine.now()),
             };
+            not_out.extend(
+                one.job.filter(|job| delivery.finding == RestoreFinding::Scheduled && !job.begun()).map(|job| job.id),
+            );
+            sources.push(one.source(account.id));
             verdicts.push(Verdict { delivery, is_waiting: one.waiting().is_some(), step: one.step });
+        }
+    }
+    // no list shows a repost, but it can't have gone out before its original
+    for (Verdict { delivery, .. }, source) in verdicts.iter_mut().zip(sources) {
+        if delivery.finding == RestoreFinding::Unchecked && source.is_some_and(|job| not_out.contains(&job)) {
+            delivery.finding = RestoreFinding::Scheduled;
         }
     }
     Ok(verdicts)
