@@ -89,6 +89,8 @@ clock-changed = this computer's clock was just changed
 other-post-meanwhile = another post went out on this account meanwhile
 timed-out = no answer in time
 team-server-unreachable = the team server could not be reached
+team-server-slow = the team server was too slow to respond
+account-refused = the network refuses this account
 file-missing = A file of this post is missing.
 login-elsewhere = This account's login is stored on another computer.
 no-media-host = This network downloads files from a public URL. Add an S3 bucket in Settings > Advanced, or use a team server with an https address.
@@ -129,6 +131,8 @@ edit-rest = Edit the rest or try again.
 late = This post is late and hasn't gone out yet. Sendoff sends late posts to { $network } five minutes apart, or you can send it now. { $reason }
 # $network (String)
 not-sent-again = Nothing was sent: { $network } gave no clear answer on whether the post has arrived. Try again later. If you see it there or post it yourself, mark it as posted with its link.
+# $network (String)
+not-cancelled = The reply wasn't cancelled: Sendoff couldn't check whether it has arrived on { $network }. Try again later, or mark it as sent if you see it there.
 not-identified = Sendoff doesn't know which post this is on the network. Add its link if it has none, or delete it there.
 cannot-delete = Sendoff can't delete posts on this network. Delete the post there.
 # $subject (String), $network (String)

@@ -188,15 +188,36 @@ fn a_suspended_account_needs_attention_and_the_servers_reason_is_shown() {
 }
 
 #[test]
-fn a_deactivated_bluesky_account_needs_attention() {
+fn a_deactivated_bluesky_account_needs_attention_and_its_post_waits_until_it_is_back() {
     let (pds, mastodon) = servers_or_skip!();
     let (scene, ada) = (Scene::new(mastodon), BlueskyPerson::new(pds, "ada"));
     let account = ada::connect_bluesky(&scene.laptop, &ada);
     ada.does("com.atproto.server.deactivateAccount", &json!({}));
-    scene.laptop.call("check_account", json!({ "account": account })).unwrap_err();
+    let post = scene.send(&ada::content(&[&scene.words]), &[&account]);
+    scene.ground.desktop.titles_with("Bluesky refused your account");
+    for _ in 0..3 {
+        scene.laptop.wait_for_publisher();
+        let job = scene.job(&post);
+        assert_eq!(job["reason"]["detail"], "the network refuses this account (deactivated)");
+        assert_eq!(job["attempt"], 1);
+        scene.clock.sleep_through(Duration::from_secs(30));
+    }
     let view = &scene.laptop.call("list_accounts", json!({})).unwrap()[0];
     assert_eq!(view["account"]["health"]["state"], "reconnect_needed");
     assert_eq!(view["refusal"], "deactivated");
+    assert_eq!(scene.laptop.call("list_overdue", json!({})).unwrap()["deliveries"][0]["cause"], "account_refused");
+
+    scene.laptop.wait_for_publisher();
+    ada.does("com.atproto.server.activateAccount", &Value::Null);
+    scene.clock.sleep_through(Duration::from_secs(30));
+    ada::until_status(&scene.laptop, &post, "published");
+    assert_eq!(ada.posts_with(&scene.words).len(), 1);
+    assert_eq!(scene.laptop.call("list_accounts", json!({})).unwrap()[0]["account"]["health"]["state"], "healthy");
+
+    ada.is_suspended();
+    scene.send(&ada::content(&["Spelt"]), &[&account]);
+    let refusal = || scene.laptop.call("list_accounts", json!({})).unwrap()[0]["refusal"].as_str().map(str::to_owned);
+    assert_eq!(until("the account is marked", LONG, refusal), "suspended or deleted");
     scene.laptop.end();
 }
 

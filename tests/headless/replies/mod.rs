@@ -1,6 +1,7 @@
 //! Answering messages: once, in the right place, and as privately as they were asked.
 
 mod bluesky;
+mod cancel;
 mod killed;
 mod mastodon;
 mod readers;

@@ -4,6 +4,7 @@ mod every_network;
 mod gotosocial;
 mod refused_ticket;
 mod similar;
+mod slow_server;
 mod team;
 mod unschedule;
 
@@ -69,7 +70,7 @@ fn send(program: &impl Program, content: &Value, account: &str) -> String {
 }
 
 /// Moves the clock from one look-up to the next until all these posts are unconfirmed.
-fn until_asked(program: &impl Program, posts: &[&str], pass: impl Fn(Duration)) {
+pub fn until_asked(program: &impl Program, posts: &[&str], pass: impl Fn(Duration)) {
     let mut seen = vec![json!(0); posts.len()];
     until("the user is asked", 2 * LONG, || {
         let jobs: Vec<Value> = posts.iter().map(|post| job(program, post)).collect();

@@ -28,13 +28,30 @@ use crate::vault::VaultError;
 /// Longer than a network may take to renew a sign-in.
 const RENEWAL_MAX: Duration = Duration::from_secs(120);
 
-/// One lock per account: whoever refreshes holds it, everyone else waits and finds the fresh credential.
+/// However many posts wait for a refused account, it is checked at most this often.
+const RECHECK_EVERY: Duration = Duration::from_secs(15);
+
 #[derive(Debug, Default)]
-pub(crate) struct Sessions(Mutex<HashMap<AccountId, Arc<tokio::sync::Mutex<()>>>>);
+pub(crate) struct Sessions {
+    /// One lock per account: whoever refreshes holds it, everyone else waits and finds the fresh credential.
+    locks: Mutex<HashMap<AccountId, Arc<tokio::sync::Mutex<()>>>>,
+    /// The uptime from which a refused account may be checked again.
+    rechecks: Mutex<HashMap<AccountId, Duration>>,
+}
 
 impl Sessions {
     pub(crate) fn of(&self, account: AccountId) -> Arc<tokio::sync::Mutex<()>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).entry(account).or_default().clone()
+        self.locks.lock().unwrap_or_else(PoisonError::into_inner).entry(account).or_default().clone()
+    }
+
+    /// A yes counts as a check.
+    pub(crate) fn may_recheck(&self, account: AccountId, uptime: Duration) -> bool {
+        let mut rechecks = self.rechecks.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_due = rechecks.get(&account).is_none_or(|from| *from <= uptime);
+        if is_due {
+            rechecks.insert(account, uptime + RECHECK_EVERY);
+        }
+        is_due
     }
 }
 

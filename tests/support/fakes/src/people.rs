@@ -158,7 +158,19 @@ impl BlueskyPerson {
     /// # Panics
     /// The server refuses.
     pub fn does(&self, procedure: &str, body: &Value) {
-        bytes(client().post(format!("{}/xrpc/{procedure}", self.pds)).bearer_auth(self.session()).json(body));
+        let request = client().post(format!("{}/xrpc/{procedure}", self.pds)).bearer_auth(self.session());
+        bytes(if body.is_null() { request } else { request.json(body) });
+    }
+
+    /// The test server's administrator takes the account down.
+    pub fn is_suspended(&self) {
+        let subject = json!({ "$type": "com.atproto.admin.defs#repoRef", "did": self.did });
+        let request = client().post(format!("{}/xrpc/com.atproto.admin.updateSubjectStatus", self.pds));
+        bytes(
+            request
+                .basic_auth("admin", Some("admin-pass"))
+                .json(&json!({ "subject": subject, "takedown": { "applied": true } })),
+        );
     }
 
     /// The bytes of an image as it lies in the repository.

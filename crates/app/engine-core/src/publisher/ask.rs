@@ -1,13 +1,13 @@
 //! The one question that comes before every decision about a post that may be out or may wait elsewhere: what became of it?
 
-use contract::ApiError;
+use contract::{ApiError, Code};
 use domain::account::Account;
-use domain::id::PostId;
+use domain::id::{JobId, PostId};
 use domain::job::{Job, Lookup};
 
 use super::remote_scheduling::{self, Purpose};
-use super::team;
 use super::unconfirmed::{current, look_again};
+use super::{deliver, team};
 use crate::engine::Engine;
 use crate::errors::storage;
 
@@ -39,6 +39,35 @@ pub(super) async fn before_sending(engine: &Engine, job: &Job, account: &Account
             Lookup::Unknown { detail }
         }
         answer => answer,
+    }
+}
+
+/// Looks for an unconfirmed reply, because cancelling erases what a look-up needs. Returns whether its text may be offered again:
+/// not if this computer can't look, or a similar reply is there.
+///
+/// # Errors
+/// It has arrived, or the network gave no answer.
+#[boxed::boxed]
+pub(crate) async fn before_cancelling(engine: &Engine, id: JobId) -> Result<bool, ApiError> {
+    let job = current(engine, id).await?;
+    if job.unconfirmed().is_none() {
+        return Ok(true);
+    }
+    let is_here = team::accounts(engine).await.is_none_or(|here| here.contains(&job.account));
+    let account = match deliver::load(engine, &job).await {
+        Some((_, account)) if is_here && account.can_publish() => account,
+        _ => return Ok(false),
+    };
+    match look_again(engine, &job, &account).await {
+        Lookup::Found { .. } => Err(domain::Reject::AlreadySent.into()),
+        Lookup::Unknown { detail } => {
+            if !current(engine, id).await?.similar.is_empty() {
+                return Ok(false);
+            }
+            let sentence = engine.texts().publisher.not_cancelled(account.network.name());
+            Err(ApiError::new(Code::Unreachable, sentence).with_detail(detail))
+        }
+        _ => Ok(true),
     }
 }
 

@@ -5,24 +5,21 @@ use std::time::Duration;
 use contract::posts::ImageSize;
 use contract::program::Publishing;
 use domain::account::Account;
-use domain::job::{Job, JobState, Lookup, Outcome, Reason, WAIT_FOR_ACCOUNT_S, back_off_s, plus};
+use domain::job::{Job, JobState, Lookup, Outcome, Reason, WAIT_FOR_ACCOUNT_S, plus};
 use domain::network::descriptor::MediaTransport;
 use domain::post::{Image, Post};
 use domain::{Key, Mutation, Record, Reject};
 use fail::fail_point;
-use networks::{Adapter, CallError, Credential, ImageFile, PrepareError, Reply};
+use networks::{Adapter, CallError, Credential, ImageFile, PrepareError};
 use tokio::sync::Notify;
 
-use super::input::Input;
-use super::{Lane, files, look_up, notices, step, step_noting, team, temporary, unconfirmed, until};
+use super::kind::{self, NotPrepared};
+use super::ticket::Timer;
+use super::{Lane, account, files, look_up, notices, step, step_noting, team, temporary, unconfirmed, until};
 use crate::blocking::blocking;
 use crate::engine::{Engine, Note, Shared};
 use crate::images;
 use crate::sessions::NoSession;
-
-/// From asking for the ticket to the first byte. With the longest that a request may take it is the life of a ticket
-/// ([`Job::TICKET_S`]).
-pub(super) const START_WITHIN: Duration = Duration::from_secs(5);
 
 /// The longest that a wait for the minute sleeps at once. Timers stand still while the machine sleeps, and the clock may be
 /// set: looking again is what keeps the minute.
@@ -63,8 +60,8 @@ pub(super) async fn deliver(
         if turn.is_none() {
             turn = Some(lane.sending.lock().await);
             // of a thread that has begun the rest follows
-            if !running(engine) {
-                return release(engine, &prepared, 0, Reason::NobodyPublishing, String::new()).await;
+            if !running(engine) || !steady_for(Duration::ZERO) {
+                return stand_down(engine, &prepared).await;
             }
         }
         // a film is made ready long before its minute: its sign-in may have to be renewed by now, and a plug-in may have been disabled
@@ -74,14 +71,13 @@ pub(super) async fn deliver(
                 None => return,
             }
         }
-        if post.id.is_republished() && !prepared.begun() && !super::replace::make_way(engine, &prepared, &account).await
-        {
+        if !kind::make_way(engine, &prepared, &account).await {
             return;
         }
         let Ok(adapter) = engine.adapter_of(&account).await else { return };
-        let Some((sending, asked)) = ticket(engine, &prepared).await else { return };
+        let Some((sending, timer)) = ticket(engine, &prepared, &account).await else { return };
         fail_point!("publisher-ticket");
-        let Some(after) = send(engine, &sending, asked, &account, (&*adapter, &credential), &files).await else {
+        let Some(after) = send(engine, &sending, &timer, &account, (&*adapter, &credential), &files).await else {
             return;
         };
         fail_point!("publisher-reported");
@@ -124,13 +120,10 @@ async fn look_first(engine: &Engine, mut job: Job, account: &Account) -> Option<
     None
 }
 
-/// A 403 may be about the account and not about the post: a check tells, and marks the account.
 async fn refused(engine: &Engine, job: &Job, account: &Account) {
     notices::failed(engine, job).await;
-    if matches!(job.reason, Some(Reason::RefusedByNetwork { status: 403, .. }))
-        && let Err(error) = engine.check_account(account).await
-    {
-        tracing::info!(error.code = ?error.code, "the account of a refused post is not well");
+    if let Some(Reason::RefusedByNetwork { status, .. }) = job.reason {
+        account::check_after(engine, account, status).await;
     }
 }
 
@@ -154,13 +147,19 @@ async fn wait_for_minute(engine: &Engine, bell: &Notify, prepared: &Job) -> bool
     true
 }
 
+/// Gives the job back because publishing is paused or the clock was just set. It must not wait for a time read from that clock.
+async fn stand_down(engine: &Engine, job: &Job) {
+    let (not_before, reason) = (engine.now().min(job.due_at), Reason::NobodyPublishing);
+    step(engine, Mutation::Release { job: job.id, fence: job.fence, not_before, reason }).await;
+}
+
 fn running(engine: &Engine) -> bool {
     matches!(engine.publishing(), Publishing::Running)
 }
 
 /// What goes out next needs more time than images do.
 pub(super) async fn carries_video(engine: &Engine, job: &Job) -> bool {
-    let Some((post, account)) = load(engine, job).await.filter(|_| !job.post.is_repost()) else { return false };
+    let Some((post, account)) = load(engine, job).await.filter(|_| kind::sends_files(job)) else { return false };
     let content = post.draft.content_for(job.account);
     if !job.begun() && content.is_some_and(|content| content.options.has_document(account.network)) {
         return true;
@@ -192,8 +191,8 @@ pub(super) async fn load(engine: &Engine, job: &Job) -> Option<(Post, Account)> 
 
 /// A credential, or the job goes back to wait for one.
 async fn session(engine: &Engine, job: &Job, account: &Account) -> Option<Credential> {
-    if !account.can_publish() {
-        wait_for_account(engine, job, Reason::AccountUnavailable, String::new()).await;
+    if !account::is_available(engine, account).await {
+        wait_for_account(engine, job, account::why_unavailable(engine, account).await, String::new()).await;
         return None;
     }
     if let Some(detail) = engine.plugin_problem(account).await {
@@ -219,7 +218,9 @@ async fn session(engine: &Engine, job: &Job, account: &Account) -> Option<Creden
 /// rest, or, if a request may have arrived, the network is.
 async fn wait_for_account(engine: &Engine, job: &Job, reason: Reason, detail: String) {
     if !job.begun() || engine.now() <= job.latest_start() {
-        release(engine, job, WAIT_FOR_ACCOUNT_S, reason, detail).await;
+        // an account that is back before the post's time must not make it late
+        let wait_s = if engine.now() < job.due_at { 0 } else { job.retry_after_s(&reason) };
+        release(engine, job, wait_s.max(WAIT_FOR_ACCOUNT_S), reason, detail).await;
     } else if was_out(job) {
         step_noting(engine, Mutation::LoseAnswer { job: job.id, reason }, detail).await;
     } else {
@@ -241,12 +242,11 @@ async fn wait_for_sign_off(engine: &Engine, job: &Job) {
     step(engine, Mutation::Release { job, fence, not_before, reason: Reason::ChangedAfterSignOff }).await;
 }
 
-/// Backs off for a minute at most, so that the grace period still has room for many attempts.
-async fn retry_later(engine: &Engine, job: &Job, reason: Reason, detail: String) {
-    release(engine, job, back_off_s(job.failures.saturating_add(1)).min(60), reason, detail).await;
+pub(super) async fn retry_later(engine: &Engine, job: &Job, reason: Reason, detail: String) {
+    release(engine, job, job.retry_after_s(&reason), reason, detail).await;
 }
 
-async fn release(engine: &Engine, job: &Job, wait_s: i64, reason: Reason, detail: String) {
+pub(super) async fn release(engine: &Engine, job: &Job, wait_s: i64, reason: Reason, detail: String) {
     let not_before = plus(engine.now(), wait_s);
     step_noting(engine, Mutation::Release { job: job.id, fence: job.fence, not_before, reason }, detail).await;
 }
@@ -255,9 +255,7 @@ async fn release(engine: &Engine, job: &Job, wait_s: i64, reason: Reason, detail
 async fn prepare(engine: &Shared, job: &Job, post: &Post, account: &Account, credential: &Credential) -> Option<Job> {
     let next = job.next_part()?;
     let part = job.parts.get(next)?;
-    if let Some(to) = &post.draft.reply_to
-        && !Box::pin(reply_still_fits(engine, job, account, to)).await
-    {
+    if !kind::still_fits(engine, (job, post, account)).await {
         return None;
     }
     // what somebody else of a team made ready is nothing that this computer has read
@@ -266,52 +264,31 @@ async fn prepare(engine: &Shared, job: &Job, post: &Post, account: &Account, cre
         // it may have left before: the very same bytes again
         return step(engine, Mutation::Prepare { job: job.id, fence: job.fence, request: request.clone() }).await;
     }
-    if post.id.is_edit() {
-        let prepared = Box::pin(super::edit::prepare(engine, post, account, credential)).await;
-        return freeze(engine, job, account, credential, prepared).await;
-    }
-    if post.id.is_repost() {
-        let prepared = Box::pin(super::repost::prepare(engine, (job, &part.key), post, account, credential)).await;
-        return freeze(engine, job, account, credential, prepared).await;
-    }
-    let content = post.draft.sent_to(account)?;
-    let loaded = match Input::load(engine, (job, post, account), &content).await {
-        Ok(loaded) => loaded,
-        // in a team it comes from the computer that added it
-        Err(Reason::MediaMissing) if engine.team.is_some() => {
-            release(engine, job, WAIT_FOR_ACCOUNT_S, Reason::MediaMissing, String::new()).await;
-            return None;
-        }
-        Err(reason) => {
-            stop(engine, job, reason, String::new()).await;
-            return None;
-        }
-    };
-    let (root, parent) =
-        (job.remote(), next.checked_sub(1).and_then(|n| job.parts.get(n)).and_then(|p| p.remote.as_ref()));
-    let above = if post.id.is_follow_up() { super::follow_up::replied_to(engine, job).await } else { None };
-    if post.id.is_follow_up() && above.is_none() {
-        let detail = engine.texts().publisher.no_parent().to_owned();
-        stop(engine, job, Reason::BreaksRules { detail }, String::new()).await;
-        return None;
-    }
-    let (root, parent) = above.as_ref().map_or((root, parent), |(top, last)| (Some(top), parent.or(Some(last))));
-    let reply = root.zip(parent).map(|(root, parent)| Reply { root, parent });
-    let (input, outgoing) = (loaded.for_adapter(&part.key, reply, engine.now()), loaded.outgoing);
     let adapter = engine.adapter_of(account).await.ok()?;
-    let prepared = match (&post.draft.reply_to, adapter.inbox()) {
-        (Some(to), Some(inbox)) => inbox.prepare_reply(credential, &to.target, input).await,
-        (Some(_), None) => Err(PrepareError::BreaksRules {
-            sentence: engine.texts().replies.not_connected(&account.full_handle(), account.network.name()),
-        }),
-        (None, _) => files::prepare(engine, (job, account), (&*adapter, credential), input, outgoing.images).await,
-    };
-    let prepared = super::extras::remember(engine, job, &content.options, prepared).await;
-    freeze(engine, job, account, credential, prepared).await
+    match kind::prepare(engine, (job, post, account), (&*adapter, credential), &part.key).await {
+        Ok(request) => {
+            let plain = adapter.plain_mentions(&request);
+            let note = plain.iter().map(|handle| engine.texts().publisher.plain_mention(handle));
+            let note = note.collect::<Vec<_>>().join(" ");
+            return step_noting(engine, Mutation::Prepare { job: job.id, fence: job.fence, request }, note).await;
+        }
+        // in a team it comes from the computer that added it
+        Err(NotPrepared::Here(Reason::MediaMissing)) if engine.team.is_some() => {
+            release(engine, job, WAIT_FOR_ACCOUNT_S, Reason::MediaMissing, String::new()).await;
+        }
+        Err(NotPrepared::Here(reason)) => stop(engine, job, reason, String::new()).await,
+        Err(NotPrepared::Adapter(error)) => Box::pin(not_prepared(engine, job, account, credential, error)).await,
+    }
+    None
 }
 
 /// Whether a reply's conversation is as its writer saw it. If not, the job has been told why.
-async fn reply_still_fits(engine: &Shared, job: &Job, account: &Account, to: &domain::reply::ReplyTo) -> bool {
+pub(super) async fn reply_still_fits(
+    engine: &Shared,
+    job: &Job,
+    account: &Account,
+    to: &domain::reply::ReplyTo,
+) -> bool {
     if let Some(detail) = crate::replies::delivery::catch_up(engine, job, account, to).await {
         retry_later(engine, job, Reason::NeverSent { detail: detail.clone() }, detail).await;
         return false;
@@ -337,36 +314,17 @@ async fn give_up(engine: &Engine, job: &Job, detail: String) {
     }
 }
 
-/// Stores the request, or records why there is none.
-async fn freeze(
-    engine: &Engine,
-    job: &Job,
-    account: &Account,
-    credential: &Credential,
-    prepared: Result<String, PrepareError>,
-) -> Option<Job> {
-    match prepared {
-        Ok(request) => {
-            let plain = engine.adapter_of(account).await.ok()?.plain_mentions(&request);
-            let note = plain.iter().map(|handle| engine.texts().publisher.plain_mention(handle));
-            let note = note.collect::<Vec<_>>().join(" ");
-            step_noting(engine, Mutation::Prepare { job: job.id, fence: job.fence, request }, note).await
-        }
-        Err(error) => {
-            not_prepared(engine, job, account, credential, error).await;
-            None
-        }
-    }
-}
-
 async fn not_prepared(engine: &Engine, job: &Job, account: &Account, used: &Credential, error: PrepareError) {
     let detail = error.detail().map(|detail| detail.as_str().to_owned()).unwrap_or_default();
     match error {
         PrepareError::Call(CallError::SignInRefused) => {
-            let reason = Reason::ReconnectNeeded;
-            match engine.renew(account, used).await {
-                Ok(_) => release(engine, job, 0, reason, detail).await,
-                Err(_) => wait_for_account(engine, job, reason, detail).await,
+            if let Some(why) = account::find_refusal(engine, account, used).await {
+                wait_for_account(engine, job, Reason::NeverSent { detail: why }, detail).await;
+            } else if account::renew(engine, account, used).await && job.reason != Some(Reason::ReconnectNeeded) {
+                // only the first new login is tried at once
+                release(engine, job, 0, Reason::ReconnectNeeded, detail).await;
+            } else {
+                wait_for_account(engine, job, Reason::ReconnectNeeded, detail).await;
             }
         }
         PrepareError::Call(CallError::RateLimited { until }) => {
@@ -379,6 +337,7 @@ async fn not_prepared(engine: &Engine, job: &Job, account: &Account, used: &Cred
         }
         PrepareError::Call(CallError::Refused { status, .. }) => {
             stop(engine, job, Reason::RefusedByNetwork { status, detail: detail.clone() }, detail).await;
+            account::check_after(engine, account, status).await;
         }
         PrepareError::BreaksRules { sentence } => {
             stop(engine, job, Reason::BreaksRules { detail: sentence }, detail).await;
@@ -401,8 +360,7 @@ async fn stop(engine: &Engine, job: &Job, reason: Reason, detail: String) {
 
 /// The files that go with the publishing request. They are loaded before the ticket, whose time is short.
 async fn files_of_request(engine: &Engine, job: &Job, post: &Post, account: &Account) -> Vec<ImageFile> {
-    let has_files =
-        account.media_transport() == MediaTransport::InRequest && !post.id.is_edit() && !post.id.is_repost();
+    let has_files = account.media_transport() == MediaTransport::InRequest && kind::sends_files(job);
     let content = post.draft.content_for(account.id).filter(|_| has_files);
     let outgoing = content.zip(job.next_part()).and_then(|(content, next)| content.outgoing().nth(next));
     let mut files = outgoing.map(|outgoing| outgoing.images.to_vec()).unwrap_or_default();
@@ -448,20 +406,20 @@ pub(super) async fn load_images(
     Ok(files)
 }
 
-/// The ticket, and when it was asked for. By the clock of a team's server it may not be time yet: then it is asked again, and what is
+/// The ticket, and its timer. By the clock of a team's server it may not be time yet: then it is asked again, and what is
 /// ready stays so.
-async fn ticket(engine: &Engine, prepared: &Job) -> Option<(Job, Duration)> {
+async fn ticket(engine: &Engine, prepared: &Job, account: &Account) -> Option<(Job, Timer)> {
     for _ in 0..TICKETS_ASKED {
-        let asked = engine.ports.clock.uptime();
-        if let Some(sending) = begin_send(engine, prepared).await {
-            return Some((sending, asked));
+        let mut timer = Timer::start(engine);
+        if let Some(sending) = begin_send(engine, prepared, account, &mut timer).await {
+            return Some((sending, timer));
         }
         if !team::is_still_ready(engine, prepared).await {
             return None;
         }
         engine.ports.clock.sleep(NAP).await;
         if !running(engine) && !prepared.begun() {
-            release(engine, prepared, 0, Reason::NobodyPublishing, String::new()).await;
+            stand_down(engine, prepared).await;
             return None;
         }
     }
@@ -469,12 +427,12 @@ async fn ticket(engine: &Engine, prepared: &Job) -> Option<(Job, Duration)> {
 }
 
 /// Asks for the ticket. A refusal is no fault: the text may have changed, or the account is gone.
-async fn begin_send(engine: &Engine, job: &Job) -> Option<Job> {
+async fn begin_send(engine: &Engine, job: &Job, account: &Account, timer: &mut Timer) -> Option<Job> {
     let mutation = Mutation::BeginSend { job: job.id, fence: job.fence };
     match engine.try_mutate(&mutation, Note::default()).await {
         Ok(Ok(done)) => {
             engine.announce(&[contract::Tag::Jobs, contract::Tag::Posts], contract::Origin::Scheduler);
-            team::ticket(engine, &done).await
+            team::ticket(engine, &done, timer).await
         }
         Ok(Err(Reject::ChangedAfterSignOff | Reject::NotSignedOff)) => {
             wait_for_sign_off(engine, job).await;
@@ -487,11 +445,11 @@ async fn begin_send(engine: &Engine, job: &Job) -> Option<Job> {
             None
         }
         Ok(Err(Reject::AccountUnavailable { .. })) => {
-            wait_for_account(engine, job, Reason::AccountUnavailable, String::new()).await;
+            wait_for_account(engine, job, account::why_unavailable(engine, account).await, String::new()).await;
             None
         }
         Ok(Err(Reject::CannotRepost { why, .. })) => {
-            let detail = engine.texts().reposts.obstacle(why, &load(engine, job).await?.1);
+            let detail = engine.texts().reposts.obstacle(why, account);
             give_up(engine, job, detail).await;
             None
         }
@@ -519,29 +477,26 @@ fn was_out(job: &Job) -> bool {
 }
 
 /// Sends once and writes down what came back. A report that cannot be written leaves the ticket open: after its deadline
-/// the network is asked. A ticket that was `asked` for too long ago, by a clock that nobody can set, is given back unused:
-/// by its deadline the request must be over.
+/// the network is asked.
 async fn send(
     engine: &Engine,
     job: &Job,
-    asked: Duration,
+    timer: &Timer,
     account: &Account,
     (adapter, credential): (&dyn Adapter, &Credential),
     files: &[ImageFile],
 ) -> Option<Job> {
     let part = job.next_part().and_then(|next| job.parts.get(next))?;
     let request = part.request.as_deref()?;
-    let outcome = if engine.ports.clock.uptime().saturating_sub(asked) > START_WITHIN {
-        Outcome::NeverSent { detail: engine.texts().publisher.asleep().to_owned() }
-    } else if job.post.is_edit() {
-        super::edit::send(adapter, credential, request, engine.now()).await
-    } else if job.post.is_repost() {
-        super::repost::send(adapter, credential, request, engine.now()).await
-    } else {
-        adapter.send_with(credential, request, &part.key, files, engine.now()).await
-    };
+    let sending = Box::pin(kind::send(engine, job, (adapter, credential), (request, &part.key), files));
+    let (Ok(outcome) | Err(outcome)) = timer.run(engine, (account, files), sending).await;
     fail_point!("publisher-sent");
-    let outcome = temporary::outcome(job, account.network, outcome);
+    let mut outcome = temporary::outcome(job, account.network, outcome);
+    if outcome == Outcome::SignInRefused
+        && let Some(detail) = account::find_refusal(engine, account, credential).await
+    {
+        outcome = Outcome::NeverSent { detail };
+    }
     let refused = outcome == Outcome::SignInRefused;
     let detail = match &outcome {
         Outcome::NeverSent { detail } | Outcome::Refused { detail, .. } | Outcome::Ambiguous { detail } => {
@@ -551,8 +506,8 @@ async fn send(
     };
     let report = Mutation::Report { job: job.id, attempt: job.attempt, outcome };
     let after = step_noting(engine, report, detail).await?;
-    if refused && let Err(NoSession::Reconnect) = engine.renew(account, credential).await {
-        engine.sign_in_ended(account).await;
+    if refused {
+        account::renew(engine, account, credential).await;
     }
     Some(after)
 }

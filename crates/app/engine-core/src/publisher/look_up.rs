@@ -9,8 +9,9 @@ use domain::job::{Claims, Job, JobState, Lookup};
 use domain::network::Network;
 use fail::fail_point;
 use jiff::Timestamp;
+use networks::{Adapter, Credential};
 
-use super::{deliver, notices, remote_scheduling, similar, step_noting};
+use super::{deliver, kind, notices, remote_scheduling, similar, step_noting};
 use crate::engine::Engine;
 use crate::errors::storage;
 
@@ -65,14 +66,19 @@ pub(super) async fn ask(
 ) -> Result<Lookup, ApiError> {
     let adapter = engine.adapter_of(account).await?;
     let credential = engine.credential(account).await?;
-    if job.post.is_edit() {
-        return Ok(super::edit::look_up(&*adapter, &credential, request, engine.now()).await);
-    }
-    if job.post.is_repost() {
-        return Ok(super::repost::look_up(&*adapter, &credential, request, ticket, engine.now()).await);
-    }
+    kind::look_up(engine, job, (&*adapter, &credential), (request, key), ticket).await
+}
+
+/// Looks among the account's posts that belong to no other delivery.
+pub(super) async fn among_posts(
+    engine: &Engine,
+    job: &Job,
+    (adapter, credential): (&dyn Adapter, &Credential),
+    (request, key): (&str, &str),
+    ticket: Timestamp,
+) -> Result<Lookup, ApiError> {
     let before = claims(engine, job, ticket).await?;
-    let found = adapter.look_up_among(&credential, request, key, &before, ticket, engine.now()).await;
+    let found = adapter.look_up_among(credential, request, key, &before, ticket, engine.now()).await;
     if !matches!(found, Lookup::Found { .. }) {
         return Ok(found);
     }
@@ -81,7 +87,7 @@ pub(super) async fn ask(
     if after == before {
         return Ok(found);
     }
-    let again = adapter.look_up_among(&credential, request, key, &after, ticket, engine.now()).await;
+    let again = adapter.look_up_among(credential, request, key, &after, ticket, engine.now()).await;
     let detail = engine.texts().publisher.other_post_meanwhile().to_owned();
     Ok(if again == found { found } else { Lookup::Unknown { detail } })
 }

@@ -72,9 +72,16 @@ impl PublisherTexts {
         domain::service::Service::of_accepted(detail).map(|service| self.root().services.accepted(service.name()))
     }
 
+    /// Whether nothing was sent for another cause than the connection to the network.
+    pub(crate) fn names_cause(self, detail: &str) -> bool {
+        let causes = [self.asleep(), self.team_server_unreachable(), self.team_server_slow(), self.account_refused()];
+        causes.iter().any(|cause| detail.starts_with(*cause))
+    }
+
     fn report(self, outcome: &Outcome) -> String {
         match outcome {
             Outcome::Published { .. } => self.accepted().into(),
+            Outcome::NeverSent { detail } if self.names_cause(detail) => self.reason_not_sent(&ended(detail)),
             Outcome::NeverSent { .. } => self.no_connection().into(),
             Outcome::Refused { status, detail } => {
                 self.refusal(*status, detail).unwrap_or_else(|| self.rejected(status))
@@ -126,11 +133,11 @@ impl PublisherTexts {
 
     /// What a person must know about a delivery that needs them, and what to do.
     pub fn trouble(self, job: &Job, account: &Account) -> String {
-        if job.post.is_edit() {
-            return self.root().edits.trouble(job, account);
-        }
-        if job.post.is_reply() {
-            return self.root().replies.trouble(job, account);
+        use domain::PostKind::*;
+        match job.post.kind() {
+            Edit => return self.root().edits.trouble(job, account),
+            Reply => return self.root().replies.trouble(job, account),
+            Plain | Planned | Automated | Republished | FollowUp | Repost | AutomatedRepost => {}
         }
         let (network, subject) = (account.network.name(), self.subject(job));
         let reason = match &job.reason {

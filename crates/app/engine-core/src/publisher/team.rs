@@ -8,11 +8,13 @@ use std::collections::BTreeSet;
 use contract::ApiError;
 use contract::teams::Sync;
 use domain::id::AccountId;
-use domain::job::{Job, JobState, Outcome, Reason, back_off_s, plus};
+use domain::job::{Job, JobState, Outcome, Reason, plus};
 use domain::team::Right;
 use domain::{Key, Mutation, Record};
 use jiff::Timestamp;
 
+use super::deliver::{release, retry_later};
+use super::ticket::{LIFE, Timer};
 use super::{step, step_noting};
 use crate::engine::{Done, Engine};
 use crate::errors::storage;
@@ -75,12 +77,15 @@ async fn miss_if_nobody_did(engine: &Engine, job: &Job, now: Timestamp) -> Optio
 /// Those who have to agree to it have not, as far as is known here: it is not made ready, and nothing of it is uploaded. Whether
 /// it may go out is asked again by its ticket. A word that says otherwise is counted anew.
 pub(super) async fn waits_for_approval(engine: &Engine, job: &Job) -> bool {
-    let Ok(Some(board)) = engine.board().await else { return false };
-    let Ok(accounts) = engine.accounts().await else { return false };
+    if engine.organisation_id().is_none() {
+        return false;
+    }
     let Ok(Record::Post(post)) = engine.record(Key::Post(job.post)).await else { return false };
     if !post.is_signed() {
         return false;
     }
+    let Ok(Some(board)) = engine.board_for(&post.draft.images()).await else { return false };
+    let Ok(accounts) = engine.accounts().await else { return false };
     let waits = !board.lets_go(&post, &accounts);
     if waits != post.status.is_in_review() {
         engine.recount_some(&[post.id]).await;
@@ -95,32 +100,56 @@ pub(super) async fn claim(engine: &Engine, job: &Job) -> Option<Job> {
         return step(engine, claim).await;
     }
     let done = engine.try_mutate(&claim, crate::engine::Note::default()).await.ok()?.ok()?;
-    if engine.is_granted(done.mid).await {
-        let job = current(engine, job).await?;
-        // somebody else may have been first
-        return (Some(job.fence) == done.job().map(|claimed| claimed.fence)).then_some(job);
-    }
+    let (t, asked) = (engine.texts().publisher, engine.ports.clock.uptime());
+    let is_granted = engine.is_granted(done.mid).await;
     let claimed = current(engine, job).await.filter(|job| job.state == JobState::Claimed)?;
-    let wait = back_off_s(claimed.failures.saturating_add(1)).min(60);
-    let (fence, not_before) = (claimed.fence, plus(engine.now(), wait));
-    let reason = Reason::NeverSent { detail: engine.texts().publisher.team_server_unreachable().to_owned() };
-    step_noting(engine, Mutation::Release { job: claimed.id, fence, not_before, reason }, String::new()).await;
+    if !is_granted {
+        blame_server(engine, &claimed, why_no_answer(engine)).await;
+    } else if Some(claimed.fence) != done.job().map(|expected| expected.fence) {
+        // It was changed meanwhile, so the next round starts anew. Should the claim be another computer's by now, the server refuses
+        // this (ADR 155). The time is in the past even by a server's clock that is behind.
+        let reason = claimed.reason.clone().unwrap_or(Reason::NobodyPublishing);
+        release(engine, &claimed, -Job::LEASE_S, reason, String::new()).await;
+    } else if engine.ports.clock.uptime().saturating_sub(asked) > LIFE {
+        // a ticket would expire on its way here
+        blame_server(engine, &claimed, t.team_server_slow()).await;
+    } else {
+        return Some(claimed);
+    }
     None
 }
 
+fn why_no_answer(engine: &Engine) -> &'static str {
+    match &engine.team {
+        Some(team) if team.timed_out() => engine.texts().publisher.team_server_slow(),
+        _ => engine.texts().publisher.team_server_unreachable(),
+    }
+}
+
+async fn blame_server(engine: &Engine, job: &Job, detail: &str) {
+    retry_later(engine, job, Reason::NeverSent { detail: detail.to_owned() }, String::new()).await;
+}
+
 /// The delivery with its ticket, if it counts. One that the server refused is as it was, and there is nothing to report.
-pub(super) async fn ticket(engine: &Engine, done: &Done) -> Option<Job> {
+pub(super) async fn ticket(engine: &Engine, done: &Done, timer: &mut Timer) -> Option<Job> {
     let granted = done.job()?;
     let is_ours =
         |job: &Job| job.state == JobState::Sending && job.fence == granted.fence && job.attempt == granted.attempt;
-    if engine.is_granted(done.mid).await {
+    if timer.is_granted(engine, done.mid).await {
         let job = if engine.team.is_some() { current(engine, granted).await? } else { granted.clone() };
         return Some(job).filter(is_ours);
     }
     // after a refusal, another computer may hold a ticket with the same number (ADR 147)
     let _suspended = engine.suspend_sync().await?;
-    current(engine, granted).await.filter(is_ours)?;
-    let outcome = Outcome::NeverSent { detail: engine.texts().publisher.team_server_unreachable().to_owned() };
+    let job = current(engine, granted).await?;
+    if !is_ours(&job) {
+        // the grace time may have ended while the request was on its way
+        if timer.server_was_slow() && job.state == JobState::Prepared && job.fence == granted.fence {
+            blame_server(engine, &job, engine.texts().publisher.team_server_slow()).await;
+        }
+        return None;
+    }
+    let outcome = Outcome::NeverSent { detail: why_no_answer(engine).to_owned() };
     let report = Mutation::Report { job: granted.id, attempt: granted.attempt, outcome };
     step_noting(engine, report, String::new()).await;
     None

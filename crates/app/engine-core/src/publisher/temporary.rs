@@ -1,4 +1,4 @@
-//! Refusals that may pass. Nothing was posted, so the part is prepared again, for about two minutes.
+//! Refusals that may pass. Nothing was posted, so the part is prepared again, for about 90 seconds.
 
 use domain::job::{Job, Outcome, Reason};
 use domain::network::Network;

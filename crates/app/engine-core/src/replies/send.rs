@@ -145,7 +145,7 @@ async fn decide_reply(call: &Call, DecideReply { reply, decision }: DecideReply)
     let (conversation, readers) = (to.conversation, to.readers());
     let job = JobId::of(reply, *post.deliveries.first().ok_or(Reject::NotFound)?);
     let decision = match decision {
-        ReplyDecision::Cancel => return cancel(engine, conversation, post, readers).await,
+        ReplyDecision::Cancel => return cancel(engine, conversation, post, job, readers).await,
         ReplyDecision::Retry => Decision::PublishNow,
         ReplyDecision::MarkAsSent => Decision::ItIsThere { url: String::new() },
     };
@@ -154,11 +154,30 @@ async fn decide_reply(call: &Call, DecideReply { reply, decision }: DecideReply)
     Ok(())
 }
 
-async fn cancel(engine: &Shared, conversation: ConversationId, post: Post, readers: Readers) -> Result<(), ApiError> {
-    let done = engine.mutate(Mutation::Reply(ReplyChange::Cancel { post: post.id, author: post.author })).await?;
+async fn cancel(
+    engine: &Shared,
+    conversation: ConversationId,
+    post: Post,
+    job: JobId,
+    readers: Readers,
+) -> Result<(), ApiError> {
+    let cancel = Mutation::Reply(ReplyChange::Cancel { post: post.id, author: post.author });
+    crate::publisher::would_be_allowed(engine, &cancel).await?;
+    let may_resend = match crate::publisher::ask::before_cancelling(engine, job).await {
+        Ok(may_resend) => may_resend,
+        Err(error) => {
+            if matches!(engine.record(Key::Job(job)).await, Ok(Record::Job(job)) if job.is_out()) {
+                answered(engine, job).await;
+            }
+            return Err(error);
+        }
+    };
+    let done = engine.mutate(cancel).await?;
     let typed = read_draft(engine, conversation).await?;
     let part = post.draft.base.parts.into_iter().next().unwrap_or_default();
-    restore_text(engine, conversation, ReplyDraft { text: part.text, images: part.images }, readers).await?;
+    if may_resend {
+        restore_text(engine, conversation, ReplyDraft { text: part.text, images: part.images }, readers).await?;
+    }
     if let Some((mid, reject)) = refusal(engine, done.mid).await? {
         save_draft(engine, conversation, &typed).await?;
         settle(engine, mid).await?;

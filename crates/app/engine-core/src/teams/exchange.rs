@@ -148,6 +148,16 @@ pub async fn look_ahead(store: &Store, remote: &dyn Remote) -> Result<Option<u64
 /// # Errors
 /// [`NotExchanged`].
 pub async fn exchange(store: &Store, remote: &dyn Remote, device: &Device<'_>) -> Result<Exchanged, NotExchanged> {
+    exchange_until(store, remote, device, None).await
+}
+
+/// As [`exchange`], but it ends once the change `wanted` is taken. On a slow connection new changes may keep coming for minutes.
+pub(super) async fn exchange_until(
+    store: &Store,
+    remote: &dyn Remote,
+    device: &Device<'_>,
+    wanted: Option<Uuid>,
+) -> Result<Exchanged, NotExchanged> {
     if store.replica().await?.is_none() {
         return Err(NotExchanged::NoReplica);
     }
@@ -156,7 +166,14 @@ pub async fn exchange(store: &Store, remote: &dyn Remote, device: &Device<'_>) -
     for _ in 0..ROUNDS_MAX {
         let ended = match round(store, remote, device, &mut done).await {
             Ok(true) => return Ok(done),
-            Ok(false) => continue,
+            Ok(false) => {
+                if let Some(mid) = wanted
+                    && store.was_taken(mid).await?
+                {
+                    return Ok(done);
+                }
+                continue;
+            }
             Err(ended) => ended,
         };
         recoveries += 1;

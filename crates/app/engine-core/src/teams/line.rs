@@ -1,5 +1,5 @@
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU32, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::time::Duration;
 
 use domain::id::OrganisationId;
@@ -56,19 +56,29 @@ const RETRY_AFTER_S: u32 = 5;
 
 /// How much one request carries: half as much after each that the line did not bring to its end, twice as much after a quick one.
 #[derive(Debug, Default)]
-pub(super) struct Width(AtomicU32);
+pub(super) struct Width {
+    halved: AtomicU32,
+    timed_out: AtomicBool,
+}
 
 impl Width {
     /// So often it is halved: to 30 kB of a push and 60 records of a pull.
     const HALVED_MAX: u32 = 5;
     const QUICK: Duration = Duration::from_secs(5);
+    /// Longer than connecting may take, and shorter than the server waits for a request.
+    const SLOW: Duration = Duration::from_secs(8);
+
+    pub(super) fn timed_out(&self) -> bool {
+        self.timed_out.load(Ordering::Relaxed)
+    }
 
     pub(super) fn of(&self, most: usize) -> usize {
-        most >> self.0.load(Ordering::Relaxed)
+        most >> self.halved.load(Ordering::Relaxed)
     }
 
     pub(super) fn learn<T>(&self, answer: &Result<T, Failure>, took: Duration) {
-        let halved = self.0.load(Ordering::Relaxed);
+        self.timed_out.store(answer.is_err() && took > Self::SLOW, Ordering::Relaxed);
+        let halved = self.halved.load(Ordering::Relaxed);
         let halved = match answer {
             Ok(_) if took < Self::QUICK => halved.saturating_sub(1),
             // the server gives up on what is too slow, and says that it is busy
@@ -76,7 +86,7 @@ impl Width {
             _ => return,
         };
         // of two requests at once either may count
-        self.0.store(halved, Ordering::Relaxed);
+        self.halved.store(halved, Ordering::Relaxed);
     }
 }
 

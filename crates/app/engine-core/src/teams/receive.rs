@@ -76,10 +76,12 @@ impl Remote for Counted<'_> {
     }
 
     async fn push(&self, push: &Push) -> Result<PushReply, Trouble> {
+        self.team.requesting.notify_waiters();
         self.line.push(push).await
     }
 
     async fn pull(&self, pull: &Pull) -> Result<PullReply, Trouble> {
+        self.team.requesting.notify_waiters();
         let reply = match self.goes_on.load(Ordering::Relaxed) {
             true => patiently(&*self.engine.ports.clock, || self.line.pull(pull)).await,
             false => self.line.pull(pull).await,

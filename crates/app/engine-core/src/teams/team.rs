@@ -12,7 +12,7 @@ use store::PendingEntry;
 use tokio::sync::{MutexGuard, Notify, watch};
 use uuid::Uuid;
 
-use super::exchange::{Device, Exchanged, NotExchanged, exchange, look_ahead};
+use super::exchange::{Device, Exchanged, NotExchanged, exchange_until, look_ahead};
 use super::files::Nowhere;
 use super::line::Line;
 use super::link::Link;
@@ -53,6 +53,8 @@ pub struct Team {
     pub(super) checked_in: AtomicI64,
     /// The state of the organisation for which approvals were last recounted.
     pub(super) recounted: tokio::sync::Mutex<Option<Timestamp>>,
+    /// An exchange makes its next request, so whatever earlier rounds brought is stored.
+    pub(super) requesting: Notify,
     /// One exchange at a time.
     exchanging: tokio::sync::Mutex<()>,
     over: AtomicBool,
@@ -81,6 +83,7 @@ impl Team {
             took_over,
             checked_in: AtomicI64::new(0),
             recounted: tokio::sync::Mutex::default(),
+            requesting: Notify::new(),
             exchanging,
             over,
         }
@@ -98,6 +101,11 @@ impl Team {
 
     pub fn sync(&self) -> Sync {
         *self.sync.borrow()
+    }
+
+    /// Whether the last request failed only after a long wait, so that the server is slow rather than absent.
+    pub(crate) fn timed_out(&self) -> bool {
+        self.link.width.timed_out()
     }
 
     /// Starts an exchange without waiting for it, and offers refused files again.
@@ -131,10 +139,15 @@ impl Engine {
     /// Sends what waits and takes what came, and keeps how that ended.
     #[boxed::boxed]
     pub async fn exchange(&self, team: &Team) -> Result<Exchanged, NotExchanged> {
-        self.exchange_in_turn(team, &team.exchanging.lock().await).await
+        self.exchange_in_turn(team, &team.exchanging.lock().await, None).await
     }
 
-    async fn exchange_in_turn(&self, team: &Team, _turn: &MutexGuard<'_, ()>) -> Result<Exchanged, NotExchanged> {
+    async fn exchange_in_turn(
+        &self,
+        team: &Team,
+        _turn: &MutexGuard<'_, ()>,
+        wanted: Option<Uuid>,
+    ) -> Result<Exchanged, NotExchanged> {
         // the process that syncs, the one that publishes and a command may be three different ones
         let Ok(_one_process) = FileLock::take(&self.folder.join("turn.lock")).await else {
             let done = Err(NotExchanged::Later(None));
@@ -150,7 +163,7 @@ impl Engine {
                 team.sync.send_replace(Sync::Receiving { came: 0, of });
                 self.announce(&Tag::ALL, Origin::Shell);
             }
-            exchange(&self.store, &line, &device).await
+            exchange_until(&self.store, &line, &device, wanted).await
         });
         let done = done.await;
         self.note(team, &done, device.now).await;
@@ -243,9 +256,20 @@ impl Engine {
     pub async fn is_granted(&self, mid: Option<Uuid>) -> bool {
         let (Some(team), Some(mid)) = (&self.team, mid) else { return true };
         let was_taken = async || self.store.was_taken(mid).await.unwrap_or(false);
-        let turn = team.exchanging.lock().await;
-        // many deliveries ask at the same minute, and whoever had the turn before took along what waited
-        was_taken().await || self.exchange_in_turn(team, &turn).await.is_ok() && was_taken().await
+        // many deliveries ask at the same minute, and whoever has the turn takes along what waits
+        let mut queued = std::pin::pin!(team.exchanging.lock());
+        let turn = loop {
+            let next_request = team.requesting.notified();
+            if was_taken().await {
+                return true;
+            }
+            tokio::select! {
+                biased;
+                turn = &mut queued => break turn,
+                () = next_request => {}
+            }
+        };
+        was_taken().await || self.exchange_in_turn(team, &turn, Some(mid)).await.is_ok() && was_taken().await
     }
 
     /// Until the guard is dropped, no process syncs this organisation.
@@ -259,7 +283,7 @@ impl Engine {
         let mid = self.mutate(Mutation::Leave).await?.mid;
         let turn = team.exchanging.lock().await;
         // who has left is told nothing any more
-        let left = matches!(self.exchange_in_turn(team, &turn).await, Err(NotExchanged::Revoked));
+        let left = matches!(self.exchange_in_turn(team, &turn, None).await, Err(NotExchanged::Revoked));
         if left {
             // whoever has the next turn does not end the membership once more
             team.end();

@@ -46,6 +46,9 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
         Mutation::RemoteScheduling(change) => return super::remote_scheduling::apply(context, set, change),
         _ => return Err(Reject::NotFound.into()),
     };
+    let backs_off = matches!(mutation, Mutation::Report { .. } | Mutation::Release { .. }) && set.is_after_0_4();
+    let is_out = matches!(mutation, Mutation::Report { outcome: Outcome::Published { .. }, .. });
+    let changed = if backs_off && !is_out { changed.backing_off(set.job(job)?, now) } else { changed };
     let post = set.post(set.job(job)?.post)?;
     set.need(job_ids(post).map(Key::Job))?;
     finish(set, post.clone(), vec![not_while_held(post, only_signed(post, changed, now)?)?])

@@ -17,6 +17,7 @@ mod machine;
 mod plan;
 mod refusal;
 mod remote_scheduling;
+mod retry;
 mod sent_texts;
 mod similar;
 mod strays;
@@ -223,7 +224,7 @@ pub struct Job {
     pub deadline: Option<Timestamp>,
     /// Lookups made since the answer was lost. At least 1 if an unanswered request was skipped, which tells it from a refused one.
     pub lookups: u32,
-    /// Definite never-sent failures since the last success.
+    /// Definite never-sent failures in a row, for one kind of reason.
     pub failures: u32,
     pub parts: Vec<JobPart>,
     pub reason: Option<Reason>,
@@ -466,7 +467,7 @@ impl Job {
 /// Until then a post is not late, in seconds.
 pub const ON_TIME_S: i64 = 60;
 
-/// How often a job that waits for its account looks whether it is back.
+/// The least time until a job that waits for its account looks whether it is back.
 pub const WAIT_FOR_ACCOUNT_S: i64 = 10;
 
 /// 2, 4, 8 ... seconds, at most five minutes.

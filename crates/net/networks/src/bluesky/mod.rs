@@ -123,6 +123,13 @@ impl Bluesky {
         }
         let url = xrpc::method(&stored.pds, "com.atproto.server.getSession", &[])?;
         let response = self.send_as(stored, ("GET", &url), Request::get(&url), now).await?;
+        // a new login wouldn't help. The reference PDS hides a suspended account as if it were deleted
+        if let Some(error) = crate::wire::platform_error(&response)
+            && (error.code == "AccountTakedown" || error.message.starts_with("Could not find user info"))
+        {
+            let detail = Detail::new("suspended or deleted", &[]);
+            return Err(CallError::Refused { status: response.status, detail });
+        }
         xrpc::judge(&response, now, stored).call()?;
         let answer: Answer = identity::read(&response)?;
         if answer.did != stored.did {

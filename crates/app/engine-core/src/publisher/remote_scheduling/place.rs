@@ -13,8 +13,8 @@ use super::watch::Retries;
 use super::{Retry, credential, follow, mutation, record, renew_if_refused, server_supports};
 use crate::engine::{Engine, Note};
 use crate::errors::storage;
-use crate::publisher::deliver::START_WITHIN;
 use crate::publisher::input::Input;
+use crate::publisher::ticket::Timer;
 use crate::publisher::unconfirmed::{current, would_be_allowed};
 use crate::publisher::{ask, files, restored};
 
@@ -136,18 +136,19 @@ async fn send(engine: &Engine, one: &Delivery, key: &str, request: String, files
     let credential = credential(engine, &one.account).await?;
     // an update isn't installed while the request is on its way
     let _in_progress = engine.pause.deliveries.try_read().map_err(|_| Retry::Post)?;
-    let asked = engine.ports.clock.uptime();
+    let mut timer = Timer::start(engine);
     let begin = mutation(job, key, RemoteStep::Begin { hash: job.hash, request });
     let done = engine.try_mutate(&begin, Note::default()).await?.map_err(|_| Retry::Post)?;
     engine.announce(&[Tag::Jobs, Tag::Posts], Origin::Scheduler);
-    let is_granted = engine.is_granted(done.mid).await;
+    let is_granted = timer.is_granted(engine, done.mid).await;
     let copy = current(engine, job.id).await?.remote_copy.filter(|copy| copy.key == key).ok_or(Retry::Post)?;
-    if !is_granted || engine.ports.clock.uptime().saturating_sub(asked) > START_WITHIN {
+    if !is_granted || timer.too_late(engine).is_some() {
         record(engine, job, key, RemoteStep::NotSent).await;
         return Err(Retry::Post);
     }
     fail_point!("remote-ticket");
-    let reply = scheduler.schedule(&credential, &copy.request, key, files, engine.now()).await;
+    let scheduling = scheduler.schedule(&credential, &copy.request, key, files, engine.now());
+    let reply = timer.run(engine, (&one.account, files), scheduling).await.unwrap_or_else(Err);
     fail_point!("remote-sent");
     let (step, result) = match reply {
         Ok(id) => (RemoteStep::Accepted { copy: Box::new(RemoteCopy { id: Some(id), ..*copy }) }, Ok(())),

@@ -26,6 +26,33 @@ fn a_ticket_number_is_used_once() {
 }
 
 #[test]
+fn retries_back_off_to_half_a_minute_and_start_afresh_when_their_cause_has_gone() {
+    let world = &mut desk();
+    let post = world.waiting(&["ada"], &[BLUESKY], 0);
+    let outage = Reason::NeverSent { detail: "no team server".to_owned() };
+    for wait_s in [2, 4, 8, 16, 30, 30] {
+        let job = world.prepare(post, BLUESKY);
+        assert_eq!((job.retry_after_s(&outage), job.retry_after_s(&Reason::MediaMissing)), (wait_s, 2));
+        world.does(&Mutation::Release {
+            job: job.id,
+            fence: job.fence,
+            not_before: job.due_at,
+            reason: outage.clone(),
+        });
+    }
+    for (outcome, waits) in [(never_sent(), [2, 4, 8, 16, 30, 30]), (Outcome::SignInRefused, [10, 10, 10, 16, 30, 30])]
+    {
+        for wait_s in waits {
+            let ticket = world.ticket(post, BLUESKY);
+            world.report(&ticket, outcome.clone());
+            world.wait(wait_s - 1);
+            assert_eq!(world.refuses(&Mutation::Claim { job: ticket.id }), Reject::NotYet);
+            world.wait(1);
+        }
+    }
+}
+
+#[test]
 fn a_late_answer_wins_over_who_is_about_to_repeat_it() {
     let world = &mut desk();
     let post = world.waiting(&["ada"], &[BLUESKY], 0);
