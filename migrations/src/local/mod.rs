@@ -39,13 +39,14 @@ mod m0032_owners;
 mod m0033_posts_by_owner;
 mod m0034_message_vectors;
 mod m0035_calendar_index;
+mod m0036_post_summaries;
 
 use sea_orm_migration::MigrationTrait;
 
 use crate::sql::Sql;
 
 /// All steps, oldest first.
-pub const STEPS: [Sql; 35] = [
+pub const STEPS: [Sql; 36] = [
     m0001_records::MIGRATION,
     m0002_deliveries::MIGRATION,
     m0003_search::MIGRATION,
@@ -81,6 +82,7 @@ pub const STEPS: [Sql; 35] = [
     m0033_posts_by_owner::MIGRATION,
     m0034_message_vectors::MIGRATION,
     m0035_calendar_index::MIGRATION,
+    m0036_post_summaries::MIGRATION,
 ];
 
 /// All migrations, oldest first. The schema version of a database is how many of them it has.

@@ -3,6 +3,7 @@
 mod hashtags;
 mod reading;
 mod speed;
+mod today;
 
 use std::process::Command;
 

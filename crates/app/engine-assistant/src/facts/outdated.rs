@@ -1,23 +1,36 @@
 //! The upcoming posts and the cards that contradict the facts. The lists are computed, so they are right after any edit, undo or sync.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
+use std::sync::Arc;
 
 use contract::ApiError;
-use contract::facts::{CheckFacts, ListOutdatedPosts, OutdatedPost};
-use contract::image_cards::{FoundCard, ListOutdatedCards, OutdatedCard};
+use contract::facts::{ListOutdatedPosts, OutdatedPost};
+use contract::image_cards::{ListOutdatedCards, OutdatedCard};
 use domain::document::image_card::ImageCard;
 use domain::document::{Kind, Typed};
-use domain::id::{MediaId, SeriesId};
+use domain::id::{MediaId, PersonaId, PostId, SeriesId};
 use domain::post::{Draft, Post};
 use domain::series::Series;
+use domain::shown::{self, FileTexts};
 use engine_core::dispatch::{Call, handler};
 use engine_core::errors::storage;
+use tokio::sync::Mutex;
 
 use super::{Indexed, blocking, indexed};
+
+/// A persona's last check. While its facts stay the same, the next one reads only these posts and those that changed.
+#[derive(Debug)]
+struct LastCheck {
+    facts: Arc<Indexed>,
+    change: i64,
+    found: Vec<PostId>,
+}
 
 #[handler]
 async fn list_outdated_posts(call: &Call, _: ListOutdatedPosts) -> Result<Vec<OutdatedPost>, ApiError> {
     let (store, mut outdated) = (&call.engine.store, Vec::new());
+    let mut checks = call.engine.state::<Mutex<HashMap<PersonaId, LastCheck>>>().lock().await;
+    let change = store.last_post_change().await.map_err(|error| storage(&error))?;
     for persona in store.personas().await.map_err(|error| storage(&error))? {
         if call.persona().is_some_and(|chosen| chosen != persona.id) {
             continue;
@@ -26,30 +39,37 @@ async fn list_outdated_posts(call: &Call, _: ListOutdatedPosts) -> Result<Vec<Ou
         if persona.deleted || indexed.facts.is_empty() {
             continue;
         }
-        let posts = store.posts_ahead(persona.id).await.map_err(|error| storage(&error))?;
+        let posts = match checks.get(&persona.id).filter(|last| Arc::ptr_eq(&last.facts, &indexed)) {
+            Some(last) => store.changed_posts_ahead(Some(persona.id), last.change, &last.found).await,
+            None => store.posts_ahead(persona.id).await,
+        };
+        let posts = posts.map_err(|error| storage(&error))?;
         let mut series = store.all_series().await.map_err(|error| storage(&error))?;
         series.retain(|series| !series.ended && series.draft.persona == Some(persona.id));
         let drafts = posts.iter().map(|post| &post.draft).chain(series.iter().map(|series| &series.draft));
         let files = drafts.flat_map(Draft::images).collect();
-        let cards = engine_cards::cards_shown_by(&call.engine, &files).await?;
-        outdated.extend(blocking(move || find(&indexed, &posts, &series, &cards)).await?);
+        let files = call.engine.file_texts(&files).await?;
+        let facts = Arc::clone(&indexed);
+        let (listed, found) = blocking(move || find(&indexed, &posts, &series, &files)).await?;
+        checks.insert(persona.id, LastCheck { facts, change, found });
+        outdated.extend(listed);
     }
     outdated.sort_by_key(|post| (post.due_at.is_none(), post.due_at));
     Ok(outdated)
 }
 
-/// `posts` are in the order of their times.
-fn find(indexed: &Indexed, posts: &[Post], series: &[Series], cards: &[FoundCard]) -> Vec<OutdatedPost> {
+/// `posts` are in the order of their times. Returns the list, which has a recurring text once, and every post that was found.
+fn find(indexed: &Indexed, posts: &[Post], series: &[Series], files: &FileTexts) -> (Vec<OutdatedPost>, Vec<PostId>) {
     let mut checked = indexed.checked.blocking_lock();
     let (mut earlier, mut listed) = (std::mem::take(&mut *checked), HashSet::new());
+    let mut ids = Vec::new();
     let mut check = |draft: &Draft, post: Option<&Post>, series: Option<SeriesId>| {
-        let text = FoundCard::with_statements(CheckFacts::text_of(draft), cards, &draft.images());
-        if series.is_some() && !listed.insert((series, text.clone())) {
-            return None;
-        }
+        let text = shown::statements(draft, files);
+        let is_first = series.is_none() || listed.insert((series, text.clone()));
         let found =
             checked.entry(text).or_insert_with_key(|text| earlier.remove(text).unwrap_or_else(|| indexed.check(text)));
-        (!found.is_empty()).then(|| OutdatedPost {
+        ids.extend(post.filter(|_| !found.is_empty()).map(|post| post.id));
+        (is_first && !found.is_empty()).then(|| OutdatedPost {
             post: post.map(|post| post.id),
             series,
             title: draft.shown_title(),
@@ -59,7 +79,8 @@ fn find(indexed: &Indexed, posts: &[Post], series: &[Series], cards: &[FoundCard
     };
     let posts = posts.iter().map(|post| (&post.draft, Some(post), post.place.as_ref().map(|place| place.series)));
     let templates = series.iter().map(|series| (&series.draft, None, Some(series.id)));
-    posts.chain(templates).filter_map(|(draft, post, series)| check(draft, post, series)).collect()
+    let outdated = posts.chain(templates).filter_map(|(draft, post, series)| check(draft, post, series)).collect();
+    (outdated, ids)
 }
 
 #[handler]

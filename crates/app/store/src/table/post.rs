@@ -287,16 +287,7 @@ impl Store {
     /// The database cannot be read.
     #[boxed::boxed]
     pub async fn counts_by_status(&self) -> Result<BTreeMap<PostStatus, u64>, StoreError> {
-        let rows: Vec<(String, i64)> = row::Entity::find()
-            .select_only()
-            .column(row::Column::Status)
-            .column_as(row::Column::Status.count(), "count")
-            .filter(row::Column::Deleted.eq(false))
-            .group_by(row::Column::Status)
-            .into_tuple()
-            .all(&self.readers)
-            .await?;
-        rows.iter().map(|(word, count)| Ok((status_of("", word)?, u64::try_from(*count).unwrap_or(0)))).collect()
+        self.counts_of(None).await
     }
 
     /// The states of these posts; deleted ones are left out.
@@ -369,18 +360,11 @@ impl Store {
     /// The database cannot be read.
     #[boxed::boxed]
     pub async fn counts_by_persona(&self, statuses: &[PostStatus]) -> Result<BTreeMap<PersonaId, u64>, StoreError> {
-        let rows: Vec<(String, i64)> = row::Entity::find()
-            .select_only()
-            .column(row::Column::Persona)
-            .column_as(row::Column::Id.count(), "count")
-            .filter(row::Column::Deleted.eq(false))
-            .filter(row::Column::Status.is_in(statuses.iter().map(|status| status.wire())))
-            .filter(row::Column::Persona.is_not_null())
-            .group_by(row::Column::Persona)
-            .into_tuple()
-            .all(&self.readers)
-            .await?;
-        rows.iter().map(|(id, count)| Ok((parsed(TABLE, id, id)?, u64::try_from(*count).unwrap_or(0)))).collect()
+        let sql = "SELECT owners, sum(posts) FROM post_count WHERE named AND status IN (SELECT value FROM json_each(?)) GROUP BY 1";
+        let rows = self.bulk_query(sql, vec![to_json(TABLE, "", &statuses)?.into()]).await?;
+        rows.iter()
+            .map(|row| Ok((parsed(TABLE, "", &row.get::<String>(0)?)?, row.get::<i64>(1)?.unsigned_abs())))
+            .collect()
     }
 
     /// When the posts of a series that wait are due, without deleted ones, the first first.
@@ -405,7 +389,7 @@ impl Store {
         to: Timestamp,
     ) -> Result<Vec<Timestamp>, StoreError> {
         let rows: Vec<(String, i64)> = due_times(status, from, to).into_tuple().all(&self.readers).await?;
-        let originals = rows.into_iter().filter(|(id, _)| !id.parse().is_ok_and(PostId::is_repost));
+        let originals = rows.into_iter().filter(|(id, _)| id.parse().is_ok_and(PostId::is_original));
         Ok(originals.map(|(_, at)| instant(at)).collect())
     }
 }

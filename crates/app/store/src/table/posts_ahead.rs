@@ -1,11 +1,11 @@
 //! The posts that are still to go out.
 
-use domain::id::PersonaId;
+use domain::id::{PersonaId, PostId};
 use domain::post::{Post, PostStatus};
 
 use crate::error::StoreError;
 use crate::store::Store;
-use crate::table::{from_json, post};
+use crate::table::{from_json, post, to_json};
 
 impl Store {
     /// A persona's posts that are scheduled, held or in review, soonest first.
@@ -20,5 +20,74 @@ impl Store {
         let values = ahead.into_iter().map(|status| status.wire().into()).chain([persona.to_string().into()]);
         let rows = self.bulk_query(sql, values.collect()).await?;
         rows.iter().map(|row| from_json(post::TABLE, &row.get::<String>(0)?, &row.get::<String>(1)?)).collect()
+    }
+
+    /// Marks this moment for [`Store::changed_posts_ahead`]. Read it before the posts, so that no change falls between.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    #[boxed::boxed]
+    pub async fn last_post_change(&self) -> Result<i64, StoreError> {
+        let rows = self.bulk_query("SELECT ifnull(max(change), 0) FROM post_change", Vec::new()).await?;
+        rows.first().map_or(Ok(0), |row| row.get(0))
+    }
+
+    /// As [`Store::posts_ahead`], for one persona or all: only those in `also`, and those that changed after `since`.
+    /// A change of a post's files, cards or subtitles counts.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    #[boxed::boxed]
+    pub async fn changed_posts_ahead(
+        &self,
+        persona: Option<PersonaId>,
+        since: i64,
+        also: &[PostId],
+    ) -> Result<Vec<Post>, StoreError> {
+        let sql = "SELECT id, data FROM post NOT INDEXED WHERE n IN (SELECT post FROM post_change WHERE change > ?2 \
+                     UNION ALL SELECT n FROM post WHERE id IN (SELECT value FROM json_each(?3))) \
+                   AND deleted = 0 AND status IN ('scheduled', 'held', 'in_review') AND (?1 IS NULL OR persona = ?1) \
+                   ORDER BY due_at, status, updated_at, id";
+        let values =
+            vec![persona.map(|id| id.to_string()).into(), since.into(), to_json(post::TABLE, "", &also)?.into()];
+        let rows = self.bulk_query(sql, values).await?;
+        rows.iter().map(|row| from_json(post::TABLE, &row.get::<String>(0)?, &row.get::<String>(1)?)).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use domain::Record;
+    use sea_orm::{DbBackend, Statement};
+
+    use super::*;
+    use crate::tests::{Laptop, now, planned, post_id};
+
+    #[tokio::test]
+    async fn a_post_changes_with_its_files_and_their_words() {
+        let laptop = Laptop::new();
+        let store = laptop.open().await;
+        store
+            .put([1, 2].map(|n| Record::Post(Post { status: PostStatus::Scheduled, ..planned(n, "rye", now(), &[1]) })))
+            .await;
+        let shown = format!("INSERT INTO post_media VALUES ('{}', 'crop')", post_id(1));
+        store.execute(Statement::from_string(DbBackend::Sqlite, shown)).await.unwrap();
+        for (sql, changes) in [
+            (r#"INSERT INTO media VALUES ('crop', '', 1, 1, 1, 1, '{"made_from":{"media":"whole"}}', 0)"#, true),
+            (r#"INSERT INTO document VALUES ('a', 'image_card', 0, 1, '{"body":{"media":["whole"]}}')"#, true),
+            (r#"INSERT INTO document VALUES ('b', 'image_card', 0, 1, '{"body":{"media":["other"]}}')"#, false),
+            (r#"INSERT INTO document VALUES ('c', 'subtitles', 0, 1, '{"body":{"video":"crop"}}')"#, true),
+            ("UPDATE document SET data = '{}' WHERE id = 'a'", true),
+            ("UPDATE document SET deleted = 1 WHERE id = 'c'", true),
+        ] {
+            let since = store.last_post_change().await.unwrap();
+            store.execute(Statement::from_string(DbBackend::Sqlite, sql)).await.unwrap();
+            let posts = store.changed_posts_ahead(None, since, &[]).await.unwrap();
+            assert_eq!(
+                Vec::from_iter(posts.iter().map(|post| post.id)),
+                Vec::from_iter(changes.then(|| post_id(1))),
+                "{sql}"
+            );
+        }
     }
 }

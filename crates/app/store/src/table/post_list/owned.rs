@@ -6,7 +6,7 @@ use domain::id::{PersonaId, PostId};
 use domain::post::PostStatus;
 use jiff::Timestamp;
 
-use super::{CALENDAR, Order, Query};
+use super::{CALENDAR, DRAFTS, Order, PENDING, Query};
 use crate::error::StoreError;
 use crate::store::Store;
 use crate::table::post::{TABLE, status_of};
@@ -38,7 +38,12 @@ impl Query {
                 [id(), id()],
             );
         } else {
-            self.index = "post_by_owner";
+            // SQLite uses a partial index only if the query repeats its condition
+            match self.index {
+                PENDING => self.and("p.deleted = 0 AND p.status NOT IN ('draft', 'published')", []),
+                DRAFTS => self.and("p.deleted = 0 AND p.status = 'draft'", []),
+                _ => self.index = "post_by_owner",
+            }
             self.and(is_owned!(), [id()]);
         }
     }
@@ -51,7 +56,8 @@ impl Store {
     /// The database cannot be read.
     #[boxed::boxed]
     pub async fn owned_among(&self, owner: PersonaId, posts: &[PostId]) -> Result<BTreeSet<PostId>, StoreError> {
-        let sql = select_owned!("id", "+id IN (SELECT value FROM json_each(?))");
+        let sql =
+            "SELECT id FROM post WHERE instr(ifnull(persona, owners), ?) AND id IN (SELECT value FROM json_each(?))";
         let rows = self.bulk_query(sql, vec![owner.to_string().into(), to_json(TABLE, "", &posts)?.into()]).await?;
         rows.iter().map(|row| parsed(TABLE, "", &row.get::<String>(0)?)).collect()
     }
@@ -62,9 +68,13 @@ impl Store {
     /// The database cannot be read.
     #[boxed::boxed]
     pub async fn owned_by_status(&self, owner: PersonaId) -> Result<BTreeMap<PostStatus, u64>, StoreError> {
-        let sql = select_owned!("status, count(*)", "deleted = 0 GROUP BY status");
+        self.counts_of(Some(owner)).await
+    }
+
+    pub(crate) async fn counts_of(&self, owner: Option<PersonaId>) -> Result<BTreeMap<PostStatus, u64>, StoreError> {
+        let sql = "SELECT status, sum(posts) FROM post_count WHERE ?1 IS NULL OR instr(owners, ?1) GROUP BY 1";
         let mut counts = BTreeMap::new();
-        for row in self.bulk_query(sql, vec![owner.to_string().into()]).await? {
+        for row in self.bulk_query(sql, vec![owner.map(|owner| owner.to_string()).into()]).await? {
             counts.insert(status_of("", &row.get::<String>(0)?)?, row.get::<i64>(1)?.unsigned_abs());
         }
         Ok(counts)
@@ -76,8 +86,10 @@ impl Store {
     /// The database cannot be read.
     #[boxed::boxed]
     pub async fn pending_by_owner(&self) -> Result<Vec<(PersonaId, PostStatus, u32, Option<Timestamp>)>, StoreError> {
-        let sql = "SELECT ifnull(persona, owners), status, count(*), max(due_at) FROM post INDEXED BY post_by_owner \
-            WHERE ifnull(persona, owners) > '' AND status NOT IN ('published', 'draft') AND deleted = 0 GROUP BY 1, 2";
+        let sql = "SELECT c.owners, c.status, sum(c.posts), (SELECT p.due_at FROM post p INDEXED BY post_pending \
+              WHERE p.deleted = 0 AND p.status NOT IN ('draft', 'published') AND ifnull(p.persona, p.owners) = +c.owners \
+              AND p.status = c.status AND p.due_at IS NOT NULL ORDER BY p.due_sort DESC LIMIT 1) \
+            FROM post_count c WHERE c.owners > '' AND c.status NOT IN ('draft', 'published') GROUP BY 1, 2";
         let mut counts = Vec::new();
         for row in self.bulk_query(sql, Vec::new()).await? {
             let (status, last) = (status_of("", &row.get::<String>(1)?)?, row.get::<Option<i64>>(3)?.map(instant));
