@@ -70,3 +70,8 @@ posts-deleted =
         [one] { $posts } Beitrag ist nicht mehr auf { $network }. Seine Zahlen bleiben erhalten.
        *[other] { $posts } Beiträge sind nicht mehr auf { $network }. Ihre Zahlen bleiben erhalten.
     }
+missing = Fehlende Zahlen
+missing-posts = Beiträge, die mitzählen, aber keine Zahlen haben: { $accounts }.
+missing-before = Beiträge ohne Zahlen im Vergleichszeitraum: { $count }.
+missing-updates = Die Zahlen für { $accounts } können unvollständig oder veraltet sein.
+missing-youtube = Die Zahlen von YouTube sind einzeln aufgeführt und nicht in den Summen enthalten.

@@ -13,6 +13,7 @@ no-posts = In diesem Monat gibt es keine Beiträge.
 no-figures = Für diesen Zeitraum gibt es noch keine Zahlen.
 days = { $count } Tage
 explained = Stand: { $when }. Aufrufe und Interaktionen zählen zu dem Tag, an dem ein Beitrag veröffentlicht wurde. Ein Strich bedeutet, dass keine Zahl gemeldet wurde.
+missing-posts = Beiträge, die mitzählen, aber keine Zahlen haben: { $accounts }.
 show-table = Als Tabelle anzeigen
 date = Datum
 accounts = Konten

@@ -76,3 +76,14 @@ posts-deleted =
         [one] { $posts } post is no longer on { $network }. Its figures are kept.
        *[other] { $posts } posts are no longer on { $network }. Their figures are kept.
     }
+
+## Which figures are missing
+
+missing = Missing figures
+# $accounts (String)
+missing-posts = Posts that are counted but have no figures: { $accounts }.
+# $count (Number)
+missing-before = Posts without figures in the comparison period: { $count }.
+# $accounts (String)
+missing-updates = Figures may be incomplete or out of date for { $accounts }.
+missing-youtube = YouTube’s figures are listed separately and aren’t in the totals.

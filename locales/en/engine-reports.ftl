@@ -22,12 +22,13 @@ grey = grey: the period before
 # $figure (String)
 activity = { $figure } on posts of any age
 best-posts = Best posts
+latest-posts = Latest posts
 no-text = (no text)
 breakdowns = In detail
 audience = Audience
 share = Share
 definitions = Definitions
-dash = A dash means that the network doesn’t report the figure. It doesn’t mean zero.
+dash = A dash means that the figure isn’t available. It doesn’t mean zero.
 # Names a sheet, like `days`, `accounts` and `definitions`: at most 31 characters.
 totals = Totals
 figure = Figure

@@ -18,6 +18,8 @@ no-figures = There are no figures for this period yet.
 days = { $count } days
 # $when (String)
 explained = Updated { $when }. Views and engagements count towards the day a post was published. A dash means that no figure was reported.
+# $accounts (String)
+missing-posts = Posts that are counted but have no figures: { $accounts }.
 show-table = Show as a table
 date = Date
 accounts = Accounts

@@ -62,3 +62,8 @@ posts-deleted =
         [one] { $posts } publicación ya no está en { $network }. Sus métricas se conservan.
        *[other] { $posts } publicaciones ya no están en { $network }. Sus métricas se conservan.
     }
+missing = Métricas que faltan
+missing-posts = Publicaciones que se cuentan, pero no tienen métricas: { $accounts }.
+missing-before = Publicaciones sin métricas en el periodo de comparación: { $count }.
+missing-updates = Las métricas de { $accounts } pueden estar incompletas o desactualizadas.
+missing-youtube = Las métricas de YouTube se muestran aparte y no se incluyen en los totales.

@@ -13,6 +13,7 @@ no-posts = No hay publicaciones este mes.
 no-figures = Aún no hay métricas de este periodo.
 days = { $count } días
 explained = Última actualización: { $when }. Las vistas y las interacciones se asignan al día en que salió la publicación. Un guion indica que no hay dato.
+missing-posts = Publicaciones que se cuentan, pero no tienen métricas: { $accounts }.
 show-table = Ver como tabla
 date = Fecha
 accounts = Cuentas

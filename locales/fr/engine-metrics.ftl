@@ -59,3 +59,8 @@ posts-deleted =
         [one] { $posts } post n’est plus sur { $network }. Ses chiffres sont conservés.
        *[other] { $posts } posts ne sont plus sur { $network }. Leurs chiffres sont conservés.
     }
+missing = Chiffres manquants
+missing-posts = Publications comptées, mais sans chiffres : { $accounts }.
+missing-before = Publications sans chiffres dans la période de comparaison : { $count }.
+missing-updates = Les chiffres de { $accounts } peuvent être incomplets ou obsolètes.
+missing-youtube = Les chiffres de YouTube sont présentés à part et exclus des totaux.

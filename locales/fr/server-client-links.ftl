@@ -13,6 +13,7 @@ no-posts = Aucun post pour ce mois.
 no-figures = Pas encore de chiffres pour cette période.
 days = { $count } jours
 explained = Mis à jour le { $when }. Les vues et les interactions sont attribuées au jour de publication du post. Un tiret indique un chiffre non fourni.
+missing-posts = Publications comptées, mais sans chiffres : { $accounts }.
 show-table = Afficher en tableau
 date = Date
 accounts = Comptes

@@ -59,3 +59,8 @@ posts-deleted =
         [1] { $posts } post não está mais no { $network }. As métricas foram mantidas.
        *[other] { $posts } posts não estão mais no { $network }. As métricas foram mantidas.
     }
+missing = Métricas ausentes
+missing-posts = Posts que são contados, mas não têm métricas: { $accounts }.
+missing-before = Posts sem métricas no período de comparação: { $count }.
+missing-updates = As métricas de { $accounts } podem estar incompletas ou desatualizadas.
+missing-youtube = As métricas do YouTube aparecem separadamente e não entram nos totais.

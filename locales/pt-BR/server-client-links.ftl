@@ -13,6 +13,7 @@ no-posts = Não há posts neste mês.
 no-figures = Ainda não há métricas neste período.
 days = { $count } dias
 explained = Última atualização: { $when }. Visualizações e interações contam para o dia da publicação do post. Um traço indica que a métrica não foi informada.
+missing-posts = Posts que são contados, mas não têm métricas: { $accounts }.
 show-table = Ver como tabela
 date = Data
 accounts = Contas

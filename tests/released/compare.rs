@@ -5,7 +5,12 @@ use serde_json::{Map, Value, json};
 use crate::release::{Release, lasts};
 
 /// Differences that correct a wrong result of a release, by the start of their line. Give each one its reason.
-const CORRECTED: &[&str] = &[];
+const CORRECTED: &[&str] = &[
+    // November was compared with the 30 days before it, not with October
+    r#"get_insights {"from":"2026-11-01","to":"2026-11-30","interval":"week","fi: reply.previous_period.from was "2026-10-02", is "2026-10-01""#,
+    // the campaign's one published post has no figures, and wasn't counted
+    r#"get_campaign_results {"campaign":"01a2c530-1fa4-77e2-b2cf-789b4081b5cc"}: reply.summary.posts was 0, is 1"#,
+];
 
 /// What of `old` is not in `new`. Objects may have more fields; lists keep their length and order.
 pub fn lost(old: &Value, new: &Value, at: &str) -> Vec<String> {

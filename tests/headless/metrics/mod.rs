@@ -9,6 +9,7 @@ mod mastodon;
 mod reports;
 mod sample;
 mod team;
+mod unmeasured;
 pub mod x;
 
 use std::sync::Arc;

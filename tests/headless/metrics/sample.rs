@@ -4,11 +4,11 @@ use serde_json::{Value, json};
 
 use super::{Computer, ask};
 
-fn list(value: &Value) -> &[Value] {
+pub fn list(value: &Value) -> &[Value] {
     value.as_array().unwrap()
 }
 
-fn sum<'a>(all: impl IntoIterator<Item = &'a Value>, pointer: &str) -> u64 {
+pub fn sum<'a>(all: impl IntoIterator<Item = &'a Value>, pointer: &str) -> u64 {
     all.into_iter().filter_map(|one| one.pointer(pointer)?.as_u64()).sum()
 }
 

@@ -8,6 +8,7 @@ use testkit::scripted::{self, Response};
 use testkit::until;
 use testkit::x::{USERNAME, X};
 
+use super::unmeasured::missing;
 use super::{Computer, ask, collect, counts, history, notes, publish, texts};
 use crate::ada::{self, LONG, Program};
 
@@ -98,10 +99,15 @@ fn half_of_a_rate_limit_is_left_for_publishing() {
         assert_eq!(notes(&collect(program)), ["rate_limited"]);
     }
     assert_eq!(timeline_reads(&x), 0);
-    publish(program, &account, "Publishing goes on.");
+    let (_, remote) = publish(program, &account, "Publishing goes on.");
+    measure(&x, remote["id"].as_str().unwrap(), 2, 0);
+    let insights = || ask(program, "get_insights", json!({}));
+    let note = missing(&insights()).unwrap().to_owned();
+    assert!(note.contains(&format!("{USERNAME} (1). Figures may be incomplete or out of date for X")), "{note}");
     computer.clock.sleep_through(Duration::from_secs(660));
     let state = collect(program);
     assert_eq!((&state["posts"], notes(&state)), (&json!(2), vec![]));
+    assert_eq!(missing(&insights()), None);
 }
 
 /// Lets time pass in steps of the collector's debounce until it has collected since `after`.

@@ -8,8 +8,10 @@ pub mod effects;
 pub mod history;
 pub mod matching;
 pub mod merge;
+pub mod periods;
 pub mod schedule;
 pub mod spending;
 pub mod tally;
+pub mod unmeasured;
 
 pub use domain::metrics as model;

@@ -34,7 +34,7 @@ pub struct Period {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Compare {
-    /// As many days, right before.
+    /// As many days, right before. For whole calendar months, as many months.
     #[default]
     PreviousPeriod,
     PreviousYear,
@@ -106,7 +106,7 @@ pub struct Insights {
     pub totals: Totals,
     pub previous_totals: Totals,
     pub series: Vec<Point>,
-    /// Aligned with `series` by position.
+    /// Aligned with `series` by position. Months differ in length, so it may be longer or shorter.
     pub previous_series: Vec<Point>,
     pub by_account: Vec<AccountGroup>,
     pub by_network: Vec<Group<Network>>,
@@ -120,14 +120,25 @@ pub struct Insights {
     pub best: Vec<PostResult>,
     /// Up to five, the worst first. None of them is in `best` or was less than a day old when it was last read.
     pub worst: Vec<PostResult>,
-    /// One page of the `totals.summary.posts` posts.
+    /// One page of the `totals.summary.posts` posts. Those that have no figures yet are included.
     pub posts: Vec<PostResult>,
     /// How many posts match `search`, if it has words.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub found: Option<u64>,
     /// Where this period's figures came from. With `sample`, they must be marked as sample data.
     pub sources: BTreeSet<Source>,
+    /// If figures are missing, the last one is `missing`, and says which.
     pub definitions: Vec<Definition>,
+}
+
+impl Insights {
+    /// The `figure` of [`Insights::missing`].
+    pub const MISSING: &str = "missing";
+
+    /// Says which accounts' figures are missing from this period and the previous one, if any are.
+    pub fn missing(&self) -> Option<&Definition> {
+        self.definitions.iter().find(|definition| definition.figure == Self::MISSING)
+    }
 }
 
 /// Followers and activity belong to accounts, so they are absent under a filter by audience, label or format.
@@ -227,7 +238,7 @@ pub struct ExternalPost {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Definition {
     /// The figure's field name: `posts`, `followers`, `follower_change`, `views`, `reach`, `engagements`, `likes`, `replies`,
-    /// `reposts`, `quotes`, `saves`, `clicks`, `rate_by_views`, `rate_by_followers`, `activity` or `usual`.
+    /// `reposts`, `quotes`, `saves`, `clicks`, `rate_by_views`, `rate_by_followers`, `activity`, `usual` or `missing`.
     pub figure: String,
     pub name: String,
     pub text: String,

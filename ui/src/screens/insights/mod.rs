@@ -100,7 +100,9 @@ fn Screen(props: &ScreenProps) -> Html {
         && !matches!(selection.tab, Tab::Inbox | Tab::Competitors)
         && accounts.iter().all(|account| account.posts == 0 && account.collected_at.is_none())
         && insights.data.as_ref().is_some_and(|insights| {
-            insights.totals.followers.is_none() && insights.totals.activity == Default::default()
+            insights.totals.summary.posts + insights.previous_totals.summary.posts == 0
+                && insights.totals.followers.is_none()
+                && insights.totals.activity == Default::default()
         })
         && selection == Selection { tab: selection.tab, ..Selection::default() };
     let skeleton = html! { <Skeleton rows=5 /> };

@@ -57,6 +57,7 @@ pub fn Overview(props: &Props) -> Html {
         <>
             if !has_posts { <Notice>{ t.no_posts() }</Notice> }
             { tiles(insights, &props.onexplain, texts) }
+            if let Some(missing) = insights.missing() { <p class="insights-note" id="missing-figures">{ &missing.text }</p> }
             <OverTime insights={insights.clone()} compare={props.selection.compare} />
             <CampaignsSection period={insights.period} label={props.selection.filter.label.clone()} />
             if has_posts {

@@ -51,11 +51,10 @@ pub fn ResultDialog(props: &DialogProps) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.insights;
     let query = use_query(GetPostMetrics { post: None, id: Some(props.id) });
-    let shown = query.data.as_ref().and_then(|metrics| {
-        let index = metrics.results.iter().position(|history| history.result.measured.id == props.id)?;
-        Some((metrics.clone(), index, &metrics.results.get(index)?.result.measured))
-    });
-    let footer = shown.as_ref().map(|(_, _, measured)| html! {
+    // a post's id changes when it gets its first figures
+    let current = query.data.as_ref().filter(|_| !query.previous);
+    let shown = current.and_then(|metrics| Some((metrics.clone(), &metrics.results.first()?.result.measured)));
+    let footer = shown.as_ref().map(|(_, measured)| html! {
         <>
             <Duplicate measured={(*measured).clone()} ondone={props.onclose.clone()} />
             if let Some(post) = measured.post { <To route={Route::Post { post }} class="btn" onclick={props.onclose.clone()}>{ t.open_post() }</To> }
@@ -66,9 +65,9 @@ pub fn ResultDialog(props: &DialogProps) -> Html {
     });
     let body = view(&query, html! { <Skeleton /> }, |_| {
         html! {
-            if let Some((metrics, index, post)) = shown {
+            if let Some((metrics, post)) = shown {
                 if !post.text.is_empty() { <p class="result-text" dir="auto">{ &post.text }</p> }
-                <History {metrics} {index} with_views=true />
+                <History {metrics} index=0 with_views=true />
             }
         }
     });
@@ -143,8 +142,8 @@ fn History(props: &HistoryProps) -> Html {
     });
     let facts = [
         Some(post.network.name().to_owned()),
-        Some(t.updated(&clock.relative(own.read_at))),
-        (own.source == Source::Import).then(|| t.imported().to_owned()),
+        Some(if own.figures.is_empty() { t.waiting().to_owned() } else { t.updated(&clock.relative(own.read_at)) }),
+        (own.source == Source::Import && !own.figures.is_empty()).then(|| t.imported().to_owned()),
         own.deleted_at.map(|_| t.deleted().to_owned()),
     ];
     let latest = history.curve.iter().rev().find_map(|point| {

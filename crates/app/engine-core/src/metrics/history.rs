@@ -22,7 +22,10 @@ async fn get_post_metrics(call: &Call, request: GetPostMetrics) -> Result<PostMe
             let jobs = engine.store.jobs_of_post(post).await.map_err(|error| storage(&error))?;
             (engine.results_of_post(post).await?, jobs)
         }
-        (None, Some(id)) => (vec![engine.result(id).await?.ok_or(Reject::NotFound)?], Vec::new()),
+        (None, Some(id)) => match engine.result(id).await? {
+            Some(result) => (vec![result], Vec::new()),
+            None => (vec![engine.result_of_delivery(id).await?.ok_or(Reject::NotFound)?], Vec::new()),
+        },
         _ => return Err(ApiError::new(Code::BadRequest, "Give either post or id.")),
     };
     let waiting = jobs

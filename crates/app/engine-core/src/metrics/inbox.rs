@@ -1,11 +1,12 @@
 //! `get_inbox_insights`: the volume of messages, and response times.
 
+use analytics::periods::previous;
 use contract::ApiError;
 use contract::analytics::{Compare, Period};
 use contract::inbox_insights::{GetInboxInsights, InboxAccountFigures, InboxFigures, InboxInsights, InboxPoint};
 use domain::id::{AccountId, ConversationId};
 
-use super::insights::{buckets, default_interval, previous};
+use super::insights::{buckets, default_interval};
 use super::query::{bad_period, bounds};
 use super::tables::json;
 use crate::dispatch::{Call, handler};

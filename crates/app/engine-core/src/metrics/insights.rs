@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use analytics::periods::previous;
 use analytics::schedule::DAY_S;
 use analytics::tally::Sums;
 use contract::analytics::{
-    AccountGroup, Activity, Compare, Filter, GetInsights, Group, Insights, Interval, Period, Point, PostResult, Sort,
-    Totals,
+    AccountGroup, Activity, Filter, GetInsights, Group, Insights, Interval, Period, Point, PostResult, Sort, Totals,
 };
 use contract::{ApiError, Code};
 use domain::document::audience::Audience;
@@ -47,14 +47,6 @@ pub(super) fn default_interval(period: Period) -> Interval {
     if days(period) > DAILY_MAX { Interval::Week } else { Interval::Day }
 }
 
-pub(super) fn previous(period: Period, compare: Compare) -> Option<Period> {
-    let back = match compare {
-        Compare::PreviousPeriod => days(period).days(),
-        Compare::PreviousYear => 1.year(),
-    };
-    Some(Period { from: period.from.checked_sub(back).ok()?, to: period.to.checked_sub(back).ok()? })
-}
-
 pub(super) fn buckets(period: Period, interval: Interval) -> Vec<Period> {
     let length = if interval == Interval::Week { 7 } else { 1 };
     let starts = period.from.series(length.days()).take_while(|day| *day <= period.to);
@@ -85,6 +77,11 @@ fn is_of_posts(filter: &Filter) -> bool {
     filter.audience.is_some() || filter.label.is_some() || filter.format.is_some()
 }
 
+/// When they were published, in seconds.
+fn times(posts: &[PostResult], more: &[PostResult]) -> Vec<i64> {
+    posts.iter().chain(more).map(|post| post.measured.published_at.as_second()).collect()
+}
+
 fn has_figure(post: &PostResult, sort: Sort) -> bool {
     let figures = &post.measured.figures;
     match sort {
@@ -103,8 +100,18 @@ fn has_figure(post: &PostResult, sort: Sort) -> bool {
 }
 
 impl Engine {
-    #[boxed::boxed]
+    /// Counts every published post.
     pub async fn insights(&self, request: &GetInsights) -> Result<Insights, ApiError> {
+        self.sum_up_insights(request, true).await
+    }
+
+    /// Leaves out the posts without figures, which would lower an average.
+    pub async fn measured_insights(&self, request: &GetInsights) -> Result<Insights, ApiError> {
+        self.sum_up_insights(request, false).await
+    }
+
+    #[boxed::boxed]
+    async fn sum_up_insights(&self, request: &GetInsights, with_unmeasured: bool) -> Result<Insights, ApiError> {
         let limit = request.limit.unwrap_or(LIMIT_DEFAULT);
         if limit > GetInsights::LIMIT_MAX {
             return Err(ApiError::new(Code::BadRequest, "Ask for at most 1,000 posts at a time."));
@@ -125,12 +132,29 @@ impl Engine {
         };
         let without_youtube = self.without_youtube(&selection, &request.filter).await?;
         let summed = without_youtube.as_ref().unwrap_or(&selection);
+        let earlier = bounds(previous_period, &self.metric_zone())?;
+        let (mut unmeasured, mut unmeasured_before, mut searched) = (Vec::new(), Vec::new(), None);
+        if with_unmeasured {
+            unmeasured = self.unmeasured(&selection, range, &[]).await?;
+            unmeasured_before = self.unmeasured(&selection, earlier, &[]).await?;
+            if !patterns.is_empty() {
+                searched = Some(self.unmeasured(&selection, listed, patterns).await?);
+            }
+        }
+        let also_listed: &[PostResult] = searched.as_ref().unwrap_or(&unmeasured);
+        // that Sendoff published a post isn't one of YouTube's figures
+        let (mut youtube, mut youtube_before) = (Vec::new(), Vec::new());
+        if without_youtube.is_some() {
+            youtube = self.own_youtube_results(&request.filter, range).await?;
+            youtube_before = self.own_youtube_results(&request.filter, earlier).await?;
+        }
+        let (counted, counted_before) = (times(&unmeasured, &youtube), times(&unmeasured_before, &youtube_before));
         // each query has a connection of its own
         let (mut now, before, mut slices, posts, found, (best, worst)) = futures::try_join!(
-            Box::pin(self.course(summed, &request.filter, period, interval)),
-            Box::pin(self.course(summed, &request.filter, previous_period, interval)),
+            Box::pin(self.course(summed, &request.filter, period, interval, &counted)),
+            Box::pin(self.course(summed, &request.filter, previous_period, interval, &counted_before)),
             Box::pin(self.slices(&selection, range)),
-            Box::pin(self.sorted_results(&selection, listed, order)),
+            Box::pin(self.page_of_results(&selection, listed, order, also_listed)),
             Box::pin(self.count_found(&selection, patterns)),
             Box::pin(self.ranked(&selection, range, request.rank_by.unwrap_or(Sort::Engagements))),
         )?;
@@ -143,6 +167,12 @@ impl Engine {
         if !apart.is_empty() && !is_of_posts(&request.filter) {
             now.followers.extend(self.followers_in(&apart, period).await?);
         }
+
+        let mut sources: BTreeSet<Source> = slices.iter().map(|slice| slice.source).collect();
+        sources.extend(selection.accounts.iter().any(|account| account.sample).then_some(Source::Sample));
+        let has_apart = slices.iter().any(|slice| is_apart(&slice.account));
+        let missing = self.missing_figures(&selection, range, &unmeasured, unmeasured_before.len(), has_apart).await?;
+        slices.extend(unmeasured.iter().map(Slice::counting));
 
         let mut by_account: BTreeMap<AccountId, Sums> = now.followers.keys().map(|id| (*id, Sums::default())).collect();
         for slice in &slices {
@@ -174,14 +204,14 @@ impl Engine {
         let audience_name = |id| audiences.iter().find(|one| one.id == id).map(|one| one.text.name.clone());
         let t = self.texts().metrics();
         let or_words = |name: Option<String>, none: &str| name.unwrap_or_else(|| none.to_owned());
-        let mut sources: BTreeSet<Source> = slices.iter().map(|slice| slice.source).collect();
-        sources.extend(selection.accounts.iter().any(|account| account.sample).then_some(Source::Sample));
         let by_network = groups(
             &slices,
             |slice| Vec::from_iter(accounts.get(&slice.account).map(|account| account.network)),
             |network| network.name().to_owned(),
         );
         slices.retain(|slice| !is_apart(&slice.account));
+        let counted_apart = unmeasured.iter().chain(&youtube).filter(|post| is_apart(&post.measured.account));
+        slices.extend(counted_apart.map(Slice::counting));
         Ok(Insights {
             period,
             previous_period,
@@ -208,9 +238,9 @@ impl Engine {
             best,
             worst,
             posts,
-            found,
+            found: found.map(|found| found + also_listed.len() as u64),
             sources,
-            definitions: self.texts().metrics().definitions(),
+            definitions: t.definitions().into_iter().chain(missing).collect(),
         })
     }
 
@@ -228,12 +258,35 @@ impl Engine {
         Ok(Some(self.selection(&others).await?))
     }
 
+    /// One page of the measured and the `unmeasured` posts together.
+    async fn page_of_results(
+        &self,
+        selection: &Selection,
+        range: (Timestamp, Timestamp),
+        order: Order<'_>,
+        unmeasured: &[PostResult],
+    ) -> Result<Vec<PostResult>, ApiError> {
+        // at most this many of them come before the page
+        let extra = order.offset.min(u32::try_from(unmeasured.len()).unwrap_or(u32::MAX));
+        let wider = Order { offset: order.offset - extra, limit: order.limit.saturating_add(extra), ..order };
+        let measured = self.sorted_results(selection, range, wider).await?;
+        let mut posts: Vec<&PostResult> = measured.iter().chain(unmeasured).collect();
+        // those that have the figure are in order already
+        posts.sort_by_key(|post| match (order.sort, post.measured.published_at.as_second()) {
+            (Sort::Published, at) => Some(if order.ascending { at } else { -at }),
+            (sort, at) => (!has_figure(post, sort)).then_some(-at),
+        });
+        Ok(posts.into_iter().skip(extra as usize).take(order.limit as usize).cloned().collect())
+    }
+
+    /// `counted`: the [`times`] of more posts, which add no figures.
     async fn course(
         &self,
         selection: &Selection,
         filter: &Filter,
         period: Period,
         interval: Interval,
+        counted: &[i64],
     ) -> Result<Course, ApiError> {
         let (zone, buckets) = (self.metric_zone(), buckets(period, interval));
         let today = zone.to_datetime(self.now()).date();
@@ -245,7 +298,10 @@ impl Engine {
         let accounts: Vec<AccountId> =
             selection.accounts.iter().filter(|_| !is_of_posts(filter)).map(|account| account.id).collect();
         let past: Vec<Period> = buckets.iter().copied().take_while(|bucket| bucket.from <= today).collect();
-        let of_posts = self.post_sums(selection, &ranges).await?;
+        let mut of_posts = self.post_sums(selection, &ranges).await?;
+        for at in counted {
+            of_posts.entry(ranges.partition_point(|(_, until)| until <= at) as u64).or_default().posts += 1;
+        }
         let of_accounts = self.account_sums(&accounts, &past).await?;
         let followers = self.followers_in(&accounts, period).await?;
 

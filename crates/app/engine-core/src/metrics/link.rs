@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use analytics::matching::{self, Clues, DATE_TOLERANCE_S, Links};
 use analytics::merge::whole_second;
-use analytics::schedule::DAY_S;
+use analytics::unmeasured::LATE_S;
 use contract::ApiError;
 use domain::id::{AccountId, MeasuredId, PostId};
 use domain::job::plus;
@@ -16,9 +16,6 @@ use jiff::Timestamp;
 
 use crate::engine::Engine;
 use crate::errors::storage;
-
-/// A post can go out this long after it was due.
-const LATE_S: i64 = 30 * DAY_S;
 
 /// The first part of a delivery that went out.
 #[derive(Debug)]

@@ -15,6 +15,7 @@ mod share;
 mod status;
 mod sums;
 mod tables;
+mod unmeasured;
 mod write;
 
 pub(crate) use self::background::keep;

@@ -6,7 +6,7 @@ use contract::analytics::{Filter, GetInsights, Period, PostResult, Sort};
 use contract::{ApiError, Code};
 use domain::account::Account;
 use domain::id::{AccountId, MeasuredId, PostId};
-use domain::metrics::Rate;
+use domain::metrics::{Format, Rate};
 use domain::network::Network;
 use domain::people::Persona;
 use jiff::civil::Date;
@@ -74,6 +74,7 @@ pub(super) struct Selection {
     /// Those whose posts may count. A persona can post to accounts that aren't its own.
     pub networks: BTreeSet<Network>,
     pub personas: Vec<Persona>,
+    pub format: Option<Format>,
     values: [Cell; 6],
 }
 
@@ -157,7 +158,7 @@ impl Engine {
             filter.label.as_ref().map(|label| format!("\n{}\n", label.replace('\n', " "))).into(),
             filter.format.map(|format| format.wire().to_owned()).into(),
         ];
-        Ok(Selection { accounts, networks, personas, values })
+        Ok(Selection { accounts, networks, personas, format: filter.format, values })
     }
 
     /// The accounts that pass a filter's accounts, networks and persona. Removed ones count only if they are named.
@@ -178,6 +179,16 @@ impl Engine {
         let mut values = self.selection(filter).await?.within(range);
         values.push(i64::from(limit).into());
         self.results(results!(in_period!(), " ORDER BY m.published_at DESC LIMIT ?9"), values).await
+    }
+
+    /// Those of the selected YouTube posts that were published in Sendoff.
+    pub(super) async fn own_youtube_results(
+        &self,
+        filter: &Filter,
+        range: (Timestamp, Timestamp),
+    ) -> Result<Vec<PostResult>, ApiError> {
+        let selection = self.selection(&Filter { networks: vec![Network::YouTube], ..filter.clone() }).await?;
+        self.results(results!(in_period!(), " AND +m.post IS NOT NULL"), selection.within(range)).await
     }
 
     /// One for each account that has figures of it.

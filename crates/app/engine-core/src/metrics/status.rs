@@ -153,6 +153,16 @@ impl Engine {
         Ok(all)
     }
 
+    /// Whether collection has a problem that leaves the account's figures incomplete.
+    pub(super) async fn is_behind(&self, account: &Account) -> Result<bool, ApiError> {
+        let Some(terms) = self.reading_terms(account) else { return Ok(false) };
+        let (state, settings) = (self.collection_state(account).await?, self.collection_settings(account).await?);
+        let notes = self.current_notes(account, &terms, &settings, &state);
+        Ok(notes
+            .iter()
+            .any(|note| !matches!(note.trouble, Trouble::PostsDeleted { .. } | Trouble::RepliesFailed { .. })))
+    }
+
     /// The stored notes, without those that have ended and with those that hold without an attempt.
     fn current_notes(
         &self,

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use analytics::tally::{Ratio, Sums};
 use contract::ApiError;
-use contract::analytics::{Activity, Period};
+use contract::analytics::{Activity, Period, PostResult};
 use domain::id::{AccountId, DocumentId, PersonaId};
 use domain::metrics::{Figures, Format, Source};
 use jiff::Timestamp;
@@ -55,6 +55,21 @@ pub(super) struct Slice {
     pub audience: Option<DocumentId>,
     pub labels: Vec<String>,
     pub sums: Sums,
+}
+
+impl Slice {
+    /// Counts a post, but none of its figures.
+    pub(super) fn counting(post: &PostResult) -> Self {
+        Self {
+            account: post.measured.account,
+            format: post.measured.format,
+            source: post.measured.source,
+            persona: post.persona,
+            audience: post.audience,
+            labels: post.labels.clone(),
+            sums: Sums { posts: 1, ..Sums::default() },
+        }
+    }
 }
 
 #[derive(Debug, Clone, Copy, Default)]

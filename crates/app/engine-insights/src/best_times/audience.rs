@@ -33,7 +33,7 @@ async fn get_audience(call: &Call, mut request: GetAudience) -> Result<AudienceI
     let of_accounts = Filter { audience: None, label: None, format: None, ..filter.clone() };
     let accounts = engine.metric_accounts(&of_accounts).await?;
     let overview = GetInsights { from, to, days, filter: of_accounts, limit: Some(1), ..GetInsights::default() };
-    let overview = engine.insights(&overview).await?;
+    let overview = engine.measured_insights(&overview).await?;
     let mut sources = overview.sources.clone();
     let mut audiences = Vec::new();
     for account in &accounts {

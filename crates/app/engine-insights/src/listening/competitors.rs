@@ -70,7 +70,7 @@ async fn compare(call: &Call, mut request: CompareCompetitors) -> Result<Compari
         }
     }
     let request = GetInsights { from, to, days, filter, limit: Some(1), ..GetInsights::default() };
-    let groups = Box::pin(engine.insights(&request)).await?.by_account;
+    let groups = Box::pin(engine.measured_insights(&request)).await?.by_account;
     let accounts = groups.into_iter().filter(|group| NETWORKS.contains(&group.network)).map(|group| OwnAccount {
         id: group.key,
         network: group.network,

@@ -45,6 +45,7 @@ impl Content<'_> {
             true => Block::Paragraph(t.empty().to_owned()),
             false => Block::KeyFigures(self.key_figures()),
         }];
+        blocks.extend(self.insights.missing().map(|missing| Block::Paragraph(missing.text.clone())));
         let mut section = |title: &str, content: Vec<Block>| {
             if !content.is_empty() {
                 blocks.push(Block::Heading(title.to_owned()));
@@ -66,6 +67,9 @@ impl Content<'_> {
                 }
                 _ if self.is_empty() => {}
                 Section::Charts => section(t.over_time(), self.charts()),
+                Section::BestPosts if self.is_unranked() => {
+                    section(t.latest_posts(), self.best_posts().into_iter().collect())
+                }
                 Section::BestPosts => section(t.best_posts(), self.best_posts().into_iter().collect()),
                 Section::Breakdowns => section(t.breakdowns(), self.breakdowns()),
                 Section::Definitions => section(t.definitions(), self.definitions()),
@@ -139,11 +143,17 @@ impl Content<'_> {
         std::iter::once(first.to_owned()).chain(figures.iter().map(|figure| figure.name(self.insights))).collect()
     }
 
+    /// No post has figures, so the newest are listed instead of the best.
+    fn is_unranked(&self) -> bool {
+        self.insights.posts.iter().all(|post| post.measured.figures.is_empty())
+    }
+
     fn best_posts(&self) -> Option<Block> {
         let t = self.t;
         let figures =
             self.known(&[Figure::Views, Figure::Likes, Figure::Replies, Figure::Reposts, Figure::Engagements]);
-        let rows = self.insights.posts.iter().map(|post| {
+        let listed = self.insights.posts.iter().filter(|post| self.is_unranked() || !post.measured.figures.is_empty());
+        let rows = listed.map(|post| {
             let day = t.full_day(self.zone.to_datetime(post.measured.published_at).date());
             Row {
                 text: if post.measured.text.trim().is_empty() { t.no_text() } else { post.measured.text.as_str() }

@@ -119,7 +119,8 @@ async fn gather<'a>(
     let insights = engine.insights(&request).await?;
 
     let title = if settings.title.is_empty() { t.title() } else { settings.title.as_str() }.to_owned();
-    Ok(Renderer { engine, t, settings, title, filter, insights, zone, client, warnings: Vec::new() })
+    let warnings = Vec::from_iter(insights.missing().map(|missing| missing.text.clone()));
+    Ok(Renderer { engine, t, settings, title, filter, insights, zone, client, warnings })
 }
 
 /// Letters and digits, with a hyphen after each word.
@@ -142,7 +143,7 @@ impl Renderer<'_> {
     async fn spreadsheet(&mut self, is_workbook: bool) -> Result<Vec<u8>, ApiError> {
         let (t, period) = (self.t, self.insights.period);
         let (_, since, until) = self.engine.metric_period(Some(period.from), Some(period.to), None)?;
-        let posts = self.engine.post_results(&self.filter, Some(since), Some(until), POSTS_MAX).await?;
+        let posts = self.engine.published_results(&self.filter, (since, until), POSTS_MAX).await?;
         if self.insights.totals.summary.posts > u64::from(POSTS_MAX) {
             self.warnings.push(t.too_many(&t.count(POSTS_MAX.into())));
         }

@@ -31,7 +31,8 @@ pub(super) fn posts(posts: &[PostResult], insights: &Insights, zone: &TimeZone, 
                 .map(text),
         );
         row.extend(figures().map(|figure| figure.of_post(post)));
-        row.extend([count(measured.figures.reach), text(measured.source.wire())]);
+        let source = if measured.figures.is_empty() { Insights::MISSING } else { measured.source.wire() };
+        row.extend([count(measured.figures.reach), text(source)]);
         row
     });
     sheet(&Figure::Posts.name(insights), columns, rows)
@@ -52,6 +53,7 @@ pub(super) fn all(posts: Sheet, insights: &Insights, is_sample: bool, t: &Report
         both(&growth, &|totals| change(totals.follower_change)),
     ];
     totals.extend(Figure::ALL.map(|figure| both(&figure.name(insights), &|totals| figure.of(&totals.summary))));
+    totals.extend(insights.missing().map(|missing| vec![text(&missing.name), text(&missing.text)]));
     totals.extend(is_sample.then(|| vec![text(t.sample())]));
 
     let activity = [Figure::Views, Figure::Engagements].map(|figure| t.activity(&figure.name(insights)));

@@ -42,10 +42,12 @@ pub(super) async fn client_report(
     }
     let today = link.local(app.clock.now()).date();
     let first = today.saturating_sub((i32::from(length) - 1).days());
-    let figures = Figures::load(&app, &link, &(first..=today)).await?;
     let keys: Vec<Key> = link.settings.accounts.iter().copied().map(Key::Account).collect();
     let account = |record| if let Record::Account(account) = record { Some(account) } else { None };
     let accounts: Vec<Account> = records(&app, link.org, &keys).await?.into_iter().filter_map(account).collect();
+    let figures = Figures::load(&app, &link, &accounts, &(first..=today)).await?;
+    let missing: Vec<String> =
+        accounts.iter().filter_map(|one| Some(format!("{} ({})", name(one), figures.missing.get(&one.id)?))).collect();
 
     let (t, dates) = (current().client_links, current().dates);
     let days: Vec<Date> = first.series(1.day()).take(length.into()).collect();
@@ -61,13 +63,14 @@ pub(super) async fn client_report(
                 a href=(format!("?days={period}")) aria-current=[(period == length).then_some("true")] { (t.days(period)) }
             }
         }
-        @if let Some(read_at) = figures.read_at {
+        @if figures.read_at.is_some() || figures.totals.posts > 0 {
             dl.totals {
                 @for (label, value) in columns().into_iter().zip(cells(Some(&figures.totals), figures.followers_on(today))) {
                     div { dt { (label) } dd { (value) } }
                 }
             }
-            p.hint { (t.explained(&dates.moment(&link.local(read_at)))) }
+            @if !missing.is_empty() { p.hint { (t.missing_posts(&missing.join(", "))) } }
+            @if let Some(read_at) = figures.read_at { p.hint { (t.explained(&dates.moment(&link.local(read_at)))) } }
             (trends(&figures, &days))
             details { summary { (t.show_table()) } (table(t.date(), &Vec::from_iter(by_day))) }
             h2 { (t.accounts()) }

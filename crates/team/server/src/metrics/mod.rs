@@ -5,6 +5,7 @@ pub(crate) mod access;
 mod pull;
 mod push;
 pub(crate) mod read;
+pub(crate) mod unmeasured;
 
 use axum::extract::State;
 use domain::Key;

@@ -81,7 +81,8 @@ impl Session<'_> {
         ];
         let totals = Vec::from_iter(totals.into_iter().flatten().filter(|part| !part.is_empty())).join(", ");
         let (days, length) = (self.period(period.from, period.to), (period.to - period.from).get_days() + 1);
-        let head = format!("Results{}, {days} ({length} days): {totals}.", scope.label());
+        let missing = found.missing().map(|missing| format!(" {}", cut(&missing.text, 300))).unwrap_or_default();
+        let head = format!("Results{}, {days} ({length} days): {totals}.{missing}", scope.label());
 
         let post = |group: &str, post: &PostResult| {
             let (counts, day) = (post.measured.figures, self.zone.to_datetime(post.measured.published_at).date());

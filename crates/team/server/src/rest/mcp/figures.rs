@@ -7,12 +7,13 @@ use std::ops::Range;
 use agent_tools::{Workspace, parse};
 use analytics::best_times::{DAYS, best_times};
 use analytics::history::{POSTS_MAX, combinable};
+use analytics::periods;
 use analytics::tally::{Ratio, Sums};
-use contract::analytics::{Filter, GetInsights, Period, PostResult};
+use contract::analytics::{Compare, Filter, GetInsights, Period, PostResult};
 use contract::insights::GetBestTimes;
 use domain::account::Account;
 use domain::id::{AccountId, PersonaId};
-use domain::metrics::{Rate, Summary};
+use domain::metrics::{MeasuredPost, Rate, Summary};
 use domain::{Key, Record};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -24,7 +25,7 @@ use super::Agent;
 use super::tools::{instants, take_zone};
 use crate::error::Error;
 use crate::metrics::access::Access;
-use crate::metrics::read;
+use crate::metrics::{read, unmeasured};
 use crate::rest::caller::records;
 
 const RANKED: usize = 5;
@@ -83,9 +84,26 @@ impl Agent {
         Ok((workspace, Access::of(&self.app, self.membership.id(), self.caller.person()).await?))
     }
 
-    /// Newest first, and whether those are all.
-    async fn results(&self, selection: &Selection, range: Range<Timestamp>) -> Result<(Vec<PostResult>, bool), Error> {
-        let (measured, complete) = read::posts(&self.app, self.membership.id(), range).await?;
+    /// The posts with and without figures, and whether those are all.
+    async fn published(
+        &self,
+        selection: &Selection,
+        range: Range<Timestamp>,
+    ) -> Result<(Vec<PostResult>, bool), Error> {
+        let org = self.membership.id();
+        let (mut posts, mut complete) = read::posts(&self.app, org, range.clone()).await?;
+        for account in &selection.workspace.accounts {
+            // a post that was cut off would seem to have no figures
+            if complete {
+                let (more, are_all) = unmeasured::posts(&self.app, org, account, &range, &posts).await?;
+                posts.extend(more);
+                complete = are_all;
+            }
+        }
+        Ok((self.results(selection, posts).await?, complete))
+    }
+
+    async fn results(&self, selection: &Selection, measured: Vec<MeasuredPost>) -> Result<Vec<PostResult>, Error> {
         let keys: Vec<Key> = measured.iter().filter_map(|post| post.post).map(Key::Post).collect();
         let mut drafts = BTreeMap::new();
         for keys in keys.chunks(100) {
@@ -121,7 +139,7 @@ impl Agent {
                 measured,
             })
         });
-        Ok((results.collect(), complete))
+        Ok(results.collect())
     }
 
     pub(super) async fn best_times(&self, mut arguments: Value) -> Result<Value, Error> {
@@ -129,7 +147,8 @@ impl Agent {
         let (workspace, access) = self.select(&mut arguments).await?;
         let GetBestTimes { filter, days, .. } = parse(arguments)?;
         let range = range(ending(zone.to_datetime(now).date(), days.unwrap_or(DAYS)), &zone)?;
-        let (mut posts, _) = self.results(&Selection { workspace, access, filter }, range).await?;
+        let (measured, _) = read::posts(&self.app, self.membership.id(), range).await?;
+        let mut posts = self.results(&Selection { workspace, access, filter }, measured).await?;
         posts.truncate(POSTS_MAX as usize);
         let times = tokio::task::spawn_blocking(move || json!(best_times(&posts, zone_name, &zone, now)));
         times.await.map_err(|error| Error::internal("best times", &error))
@@ -142,29 +161,36 @@ impl Agent {
         let selection = Selection { workspace, access, filter };
         let to = to.unwrap_or_else(|| zone.to_datetime(self.app.clock.now()).date());
         let period = from.map_or_else(|| ending(to, days.unwrap_or(30)), |from| Period { from, to });
-        let previous = ending(period.from.saturating_sub(1.day()), (to - period.from).get_days().unsigned_abs() + 1);
-        let (posts, complete) = self.results(&selection, range(period, &zone)?).await?;
-        let (earlier, earlier_complete) = self.results(&selection, range(previous, &zone)?).await?;
+        let (posts, complete) = self.published(&selection, range(period, &zone)?).await?;
+        let previous = periods::previous(period, Compare::PreviousPeriod)
+            .ok_or_else(|| Error::field("from", "This date is out of range."))?;
+        let (earlier, earlier_complete) = self.published(&selection, range(previous, &zone)?).await?;
 
         let (mut by_account, org) = (Vec::new(), self.membership.id());
         for account in &selection.workspace.accounts {
             if selection.has(account, None) {
                 let followers = read::followers(&self.app, org, account.id, period.to).await?;
                 let followers_before = read::followers(&self.app, org, account.id, previous.to).await?;
+                let missing = posts
+                    .iter()
+                    .filter(|post| post.measured.account == account.id && post.measured.figures.is_empty())
+                    .count();
                 by_account.push(json!({
                     "key": account.id, "name": account.full_handle(), "network": account.network,
                     "summary": summary(&posts, &[account.id]), "followers": followers, "previous_followers": followers_before,
+                    "posts_without_figures": missing,
                 }));
             }
         }
-        let both: Vec<&PostResult> = posts.iter().chain(&earlier).collect();
+        let both: Vec<&PostResult> =
+            posts.iter().chain(&earlier).filter(|post| !post.measured.figures.is_empty()).collect();
         let mut summed: Vec<AccountId> =
             combinable(&both, |post| post.network).iter().map(|post| post.measured.account).collect();
         summed.sort_unstable();
         summed.dedup();
         Ok(json!({
             "zone": zone_name, "period": period, "previous_period": previous, "by_account": by_account,
-            "totals": { "summary": summary(&posts, &summed) }, "previous_totals": { "summary": summary(&earlier, &summed) },
+            "totals": { "summary": total(&posts, &summed) }, "previous_totals": { "summary": total(&earlier, &summed) },
             "best": best(&posts, rank_by), "complete": complete && earlier_complete,
         }))
     }
@@ -180,6 +206,13 @@ fn best(posts: &[PostResult], rank: Rank) -> Vec<&PostResult> {
     ranked.sort_by_key(|post| Reverse(figure(post)));
     ranked.truncate(RANKED);
     ranked
+}
+
+/// The figures of `accounts`. Posts on the others are only counted, if they were published in Sendoff or have no figures.
+fn total(posts: &[PostResult], accounts: &[AccountId]) -> Summary {
+    let counts =
+        |post: &MeasuredPost| accounts.contains(&post.account) || post.post.is_some() || post.figures.is_empty();
+    Summary { posts: posts.iter().filter(|post| counts(&post.measured)).count() as u64, ..summary(posts, accounts) }
 }
 
 fn summary(posts: &[PostResult], accounts: &[AccountId]) -> Summary {

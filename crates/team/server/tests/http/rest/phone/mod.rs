@@ -65,6 +65,27 @@ both!(an_approver_decides_about_what_they_saw_and_a_manual_post_waits_for_that, 
     assert_eq!(status(&ada, &post).await, "published");
 });
 
+both!(a_post_that_was_marked_as_posted_counts_in_the_live_report_and_for_agents, |store| {
+    let stage = Stage::new(store).await;
+    let Some((ada, org)) = bakery(&stage).await else { return };
+    let account = ada.manual_identity("Bakery").await;
+    let link = ada.send(&format!("POST /organizations/{org}/client-links"), json!({ "name": "Bakery" })).await.is(201);
+    let report = format!("{}/report", link["url"].as_str().unwrap());
+    let post = ada.send("POST /content", json!({ "text": "Rye", "platform_identity_ids": [account] })).await.id();
+    ada.send(&format!("POST /content/{post}/publish"), Value::Null).await.is(202);
+    assert!(stage.browser().get(&report).await.says("There are no figures"));
+
+    let path = format!("/phone/{org}/posts/{post}");
+    target(&phone(&stage, &ada, &path).await.post(&path, &[("action", "mark_posted"), ("account", &account)]).await);
+    let page = stage.browser().get(&report).await;
+    assert!(page.says("<dd>1</dd>") && page.says("counted but have no figures"), "{}", page.body);
+    let insights = super::mcp::tool(&ada, "get_insights", json!({})).await.unwrap();
+    assert_eq!(insights["totals"]["summary"]["posts"], 1);
+    assert_eq!(insights["by_account"][0]["posts_without_figures"], 1);
+    let march = super::mcp::tool(&ada, "get_insights", json!({ "from": "2026-03-01", "to": "2026-03-31" })).await;
+    assert_eq!(march.unwrap()["previous_period"]["from"], "2026-02-01");
+});
+
 both!(holding_all_reaches_past_the_week_and_a_revoked_phone_is_signed_out, |store| {
     let stage = Stage::new(store).await;
     let Some((ada, org)) = bakery(&stage).await else { return };
