@@ -55,7 +55,7 @@ fn ada_posts_to_linkedin_herself_when_she_is_told_that_it_is_time() {
 
     // not before its time, not even within the time in which others are made ready
     scene.clock.sleep_through(Duration::from_secs(570));
-    std::thread::sleep(Duration::from_millis(700));
+    laptop.wait_for_publisher();
     assert_eq!(scene.job(&post)["state"], "scheduled");
     scene.clock.sleep_through(Duration::from_secs(40));
     ada::until_status(laptop, &post, "your_turn");
@@ -76,7 +76,7 @@ fn ada_posts_to_linkedin_herself_when_she_is_told_that_it_is_time() {
     laptop.end();
     clock.sleep_through(Duration::from_secs(3 * 3600));
     let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
-    std::thread::sleep(Duration::from_millis(700));
+    laptop.wait_for_publisher();
     assert_eq!(ground.desktop.titles().len(), 1);
     let decision = json!({ "decision": "it_is_there", "url": "https://www.linkedin.com/posts/1" });
     laptop.call("decide_job", json!({ "job": job["id"], "decision": decision })).unwrap();
@@ -104,7 +104,7 @@ fn what_cannot_be_handed_over_within_the_grace_time_is_missed_and_ada_is_told() 
     laptop.call("remove_account", json!({ "account": x })).unwrap();
     // she may still sign it off, or bring the account back
     scene.clock.sleep_through(Duration::from_secs(700));
-    std::thread::sleep(Duration::from_millis(700));
+    laptop.wait_for_publisher();
     for post in [&changed, &orphaned] {
         assert_eq!(scene.job(post)["state"], "scheduled");
     }
@@ -178,7 +178,7 @@ fn an_account_by_hand_is_added_once_and_comes_back() {
     ada::schedule(laptop, &post, 600).unwrap();
     laptop.call("remove_account", json!({ "account": account })).unwrap();
     scene.clock.sleep_through(Duration::from_secs(700));
-    std::thread::sleep(Duration::from_millis(700));
+    laptop.wait_for_publisher();
     assert_eq!(scene.job(&post)["state"], "scheduled", "nobody is asked for an account that is gone");
     assert_eq!(scene.add("reddit", "r/rye"), account);
     ada::until_status(laptop, &post, "your_turn");

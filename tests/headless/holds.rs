@@ -51,7 +51,7 @@ fn what_ada_holds_back_goes_out_when_she_resumes_it_and_never_late_by_itself() {
     let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
     laptop.call("unlock_vault", json!({ "passphrase": ada::PASSPHRASE })).unwrap();
     clock.sleep_through(Duration::from_secs(120));
-    std::thread::sleep(Duration::from_millis(700));
+    laptop.wait_for_publisher();
     for post in [&in_time, &too_late] {
         assert_eq!(ada::jobs(&laptop, post)[0]["state"], "held");
     }

@@ -105,6 +105,7 @@ fn a_pause_in_the_last_seconds_holds_the_post_until_ada_goes_on() {
     scene.pause(true);
     scene.until_state("scheduled");
     scene.clock.sleep_through(Duration::from_secs(60));
+    scene.laptop.wait_for_publisher();
     assert_eq!((scene.state().as_str(), mastodon.statuses_with(&scene.words).len()), ("scheduled", 0));
     scene.pause(false);
     ada::until_status(&scene.laptop, &scene.ready, "published");
@@ -174,8 +175,7 @@ fn an_update_waits_for_deliveries_and_deliveries_wait_for_an_update() {
     ada::schedule(&scene.laptop, &scene.ready, 600).unwrap();
     let idle = until("nothing is due soon", LONG, hold);
     ada::schedule(&scene.laptop, &scene.ready, 0).unwrap();
-    // the publisher looks at a newly scheduled post within a quarter of a second
-    std::thread::sleep(Duration::from_secs(1));
+    scene.laptop.wait_for_publisher();
     assert_eq!((scene.state().as_str(), mastodon.statuses_with(&scene.words).len()), ("scheduled", 0));
     drop(idle);
     scene.clock.sleep_through(Duration::from_secs(10));

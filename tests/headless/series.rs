@@ -201,21 +201,26 @@ fn one_is_left_out_one_says_something_else_and_the_rest_follows() {
     assert_eq!(scene.count("Sunday"), 5);
     let waiting = [0, 1, 3, 4, 5].map(|at: usize| view(&posts[at])["post"]["status"].clone());
     assert!(waiting.iter().all(|status| status == "scheduled"), "{waiting:?}");
-    // the list knows it, and a restart does not make what was left out
+    // the list knows it
     let series = scene.call("list_series", json!({}));
     assert_eq!(
         (&series[0]["title"], &series[0]["to_come"], &series[0]["ended"]),
         (&json!(rolls), &json!(5), &json!(true))
     );
     assert_eq!(series[0]["series"], repeated["series"]);
-    scene.clock.sleep_through(2 * DAY);
-    std::thread::sleep(Duration::from_millis(500));
-    assert_eq!(scene.count("Sunday"), 5);
     // whoever takes everything along takes the rhythm along
     let exported = scene.call("export_all", json!({}));
     let all: Value = serde_json::from_slice(&std::fs::read(exported["path"].as_str().unwrap()).unwrap()).unwrap();
     assert_eq!(all["series"][0]["rule"], "FREQ=WEEKLY;COUNT=6");
     assert_eq!(all["posts"][0]["place"]["series"], repeated["series"]);
+    // the deleted post isn't made again: series are extended oldest first, so this one has had its turn once a newer one grows
+    let soon = (scene.clock.now() + DAY / 2).strftime("%Y-%m-%dT%H:%M:00").to_string();
+    let newer = scene.repeat("Stocktaking", "FREQ=WEEKLY", &json!({ "local": soon, "zone": "UTC" }));
+    let before = scene.count("Stocktaking");
+    scene.clock.sleep_through(2 * DAY);
+    until("the newer series grows", PATIENCE, || (scene.count("Stocktaking") > before).then_some(()));
+    assert_eq!(scene.count("Sunday"), 5);
+    scene.call("stop_series", json!({ "series": newer["series"], "after": null }));
     // it ends behind the fourth; z brings back what that took away
     let stopped = scene.call("stop_series", json!({ "series": repeated["series"], "after": posts[3] }));
     assert_eq!((&stopped["posts"], scene.count("Sunday")), (&json!(2), 3));

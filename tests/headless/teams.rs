@@ -525,8 +525,7 @@ fn what_ben_plans_goes_out_from_the_laptop_that_holds_the_account() {
     });
     server.stop();
     passes(Duration::from_secs(40), &server, &[&ada, &ben]);
-    // long enough for a request that must not be sent to arrive
-    std::thread::sleep(Duration::from_secs(3));
+    ada.inside().wait_for_publisher();
     assert_eq!(person.posts().len(), 1, "the server was gone");
     server.begin();
     ada::until_status(&ben, &late, "published");

@@ -67,7 +67,7 @@ fn the_second_part_waits_and_the_first_comment_comes_last_with_tagged_links() {
     laptop.end();
     let laptop = Inside::start(folder.path(), &ground, &clock).unwrap();
     laptop.call("unlock_vault", json!({ "passphrase": ada::PASSPHRASE })).unwrap();
-    std::thread::sleep(Duration::from_millis(700));
+    laptop.wait_for_publisher();
     waits(&laptop);
     assert_eq!(laptop.call("get_post", json!({ "post": post })).unwrap()["post"]["status"], "publishing");
     clock.sleep_through(Duration::from_secs(70));
@@ -130,7 +130,7 @@ fn the_rest_of_a_thread_that_waits_can_be_left_out() {
     let view = laptop.call("get_post", json!({ "post": post })).unwrap();
     assert_eq!((&view["post"]["status"], &view["jobs"][0]["state"]), (&json!("published"), &json!("skipped")));
     clock.sleep_through(Duration::from_secs(2 * 3_600));
-    std::thread::sleep(Duration::from_millis(700));
+    laptop.wait_for_publisher();
     assert_eq!(mastodon.statuses_with(&mark).len(), 1);
     laptop.end();
 }

@@ -228,6 +228,17 @@ impl Inside {
         Ok(serde_json::from_str(&answer).expect("an answer is JSON"))
     }
 
+    /// Waits until the publisher has looked at everything as it is now, and has finished what it started. Call it before asserting
+    /// that nothing was sent. A prepared post that waits for its time counts as unfinished.
+    ///
+    /// # Panics
+    /// That takes more than a minute.
+    pub fn wait_for_publisher(&self) {
+        let limit = std::time::Duration::from_secs(60);
+        let round = block_on(async { tokio::time::timeout(limit, self.host.publisher_round()).await });
+        round.expect("the publisher finishes a round");
+    }
+
     /// What the shell around it speaks to, such as the icon beside the clock.
     pub fn host(&self) -> &Host {
         &self.host
