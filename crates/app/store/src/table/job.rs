@@ -147,7 +147,8 @@ fn overdue(state: Option<JobState>, now: Timestamp, persona: Option<PersonaId>, 
     // one that has failed before its time won't go out at it either
     let until = if matches!(state, None | Some(JobState::Held)) { micros(now) } else { i64::MAX };
     let owned = if persona.is_some() { "AND instr(ifnull(persona, owners), ?)" } else { "" };
-    let post = format!("(SELECT NOT deleted {owned} FROM post WHERE post.id = job.post)");
+    // the column's higher bits mark replies and edits
+    let post = format!("(SELECT deleted % 2 = 0 {owned} FROM post WHERE post.id = job.post)");
     rows.filter(row::Column::DueAt.lte(until)).filter(Expr::cust_with_values(post, persona.map(|id| id.to_string())))
 }
 
