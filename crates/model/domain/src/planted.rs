@@ -80,6 +80,9 @@ faults! {
     UnscheduledThreadGoesOn: "an unconfirmed thread continues after it was unscheduled",
     EscapedPollIsAbsent: "a poll whose choices the server has escaped counts as another post",
     SimilarIsAbsent: "a post that only resembles the request counts as another post",
+    ClockPauseStays: "a pause for a wrong clock continues after the clocks agree again",
+    SlowServerNeverSends: "a ticket from a slow team server is always given back unused",
+    RefusedAccountStaysHealthy: "an account that the network refuses stays healthy, and is tried again and again",
 }
 
 /// 0 is none.

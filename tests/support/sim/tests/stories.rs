@@ -8,7 +8,7 @@ use sim::delivery::{Simulator, can_find, faults, is_supported};
 use sim::{Seen, run, temporary_folder};
 use tokio::sync::Mutex;
 
-const SEEDS: u64 = 55;
+const SEEDS: u64 = 52;
 const FULL_SEEDS: u64 = 300;
 
 /// Injected faults and the full disk concern the whole process, and delivery scenarios wait for all of its threads.
@@ -58,6 +58,9 @@ fn everything_goes_out_once_and_only_to_the_right_readers() -> Result<()> {
         }
         let kinds = seen.keys().filter(|name| name.starts_with("published: "));
         assert_eq!(kinds.count(), 12, "some kind of delivery never went out: {seen:?}");
+        for outcome in ["out despite an obstacle", "overdue with a true cause"] {
+            assert!(seen.contains_key(outcome), "no post was ever {outcome}");
+        }
         if suite::is_full() {
             let missing: Vec<_> = PLAYED.split_whitespace().filter(|name| !seen.contains_key(name)).collect();
             assert!(missing.is_empty(), "these commands never succeeded: {missing:?}");

@@ -34,8 +34,14 @@ impl Site {
                 json!({ "id": DID, "alsoKnownAs": [format!("at://{HANDLE}")], "service": [pds] })
             }
             "server.createSession" | "server.refreshSession" | "server.getSession" => {
-                json!({ "did": DID, "handle": HANDLE, "accessJwt": "sim-access", "refreshJwt": "sim-refresh" })
+                json!({ "did": DID, "handle": HANDLE, "accessJwt": "sim-access", "refreshJwt": "sim-refresh",
+                    "active": !self.refuses_account, "status": self.refuses_account.then_some("deactivated") })
             }
+            "repo.putRecord" | "repo.deleteRecord" if self.refuses_account => {
+                return (401, json!({ "error": "AccountDeactivated", "message": "Account is deactivated" }));
+            }
+            "sync.getLatestCommit" if self.refuses_account => return error("RepoDeactivated"),
+            "repo.getRecord" | "repo.listRecords" if self.refuses_account => return error("InvalidRequest"),
             "server.describeServer" | "server.deleteSession" => json!({}),
             "sync.getLatestCommit" => {
                 let changes = self.statuses.iter().flat_map(|status| [status.first().at, status.deleted_at]);

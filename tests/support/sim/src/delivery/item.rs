@@ -7,8 +7,9 @@ use super::site::{Kind, text};
 use super::time::{NEVER, SECOND};
 use super::world::{BEN, Outcome, World};
 
-/// A ticket that the server granted just before a stop may be used for five more seconds.
+/// A ticket that the server granted just before a stop may be used for five more seconds, or fifteen if the server is slow.
 const TICKET_STARTS_WITHIN: i64 = 6 * SECOND;
+const SLOW_TICKET_STARTS_WITHIN: i64 = 16 * SECOND;
 
 /// Every text has a word that names its item, part and version.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -156,7 +157,8 @@ impl World {
         }
         let is_synced = matches!(outcome, Outcome::Done(_)) && self.sync(who)?;
         let is_accepted = is_synced && refusals(self) == refusals_before;
-        let since = self.time.now() + if self.is_team() { TICKET_STARTS_WITHIN } else { 0 };
+        let within = if self.server_takes > 0 { SLOW_TICKET_STARTS_WITHIN } else { TICKET_STARTS_WITHIN };
+        let since = self.time.now() + if self.is_team() { within } else { 0 };
         if let Outcome::Done(reply) = &outcome
             && reply["undo"].is_u64()
         {

@@ -60,6 +60,7 @@ impl Site {
             ("GET", [.., "instance"]) => {
                 json!({ "version": "0.20.0", "source_url": "https://code.example/gotosocial" })
             }
+            _ if self.refuses_account => return error(403, "Your login is currently disabled"),
             ("GET", ["accounts", "verify_credentials"]) => account(SHOP),
             ("GET", ["accounts", "relationships"]) => {
                 let one = |(_, id): &(String, String)| json!({ "id": id, "blocking": self.blocked.contains(id), "blocked_by": false });

@@ -1,7 +1,7 @@
-//! Delivery scenarios: everything goes out once, and only to the right readers (ADR 162).
+//! Delivery scenarios: everything goes out once and only to the right readers, or Sendoff says why not (ADR 162).
 //!
 //! The real engine is driven through its commands, for a person alone or for two computers and the real ledger. The clock and the
-//! networks are simulated, below the real adapters. `judge` has the rules, and `scenario` what happens.
+//! networks are simulated, below the real adapters. `judge` and `progress` have the rules, and `scenario` what happens.
 #![expect(
     clippy::indexing_slicing,
     reason = "a missing JSON field is null, and indices come from the lists that they index"
@@ -15,10 +15,12 @@ mod idle;
 mod item;
 mod judge;
 mod mastodon;
+mod obstacles;
 mod ports;
 mod postiz;
 mod posts;
 mod process;
+mod progress;
 mod replies;
 mod reposts;
 mod scenario;
@@ -37,6 +39,7 @@ use anyhow::{Result, ensure};
 use domain::planted::Planted;
 
 pub use self::idle::is_supported;
+use self::obstacles::Obstacle;
 use self::scenario::{Opening, Plan};
 use self::setup::Template;
 use crate::Ended;
@@ -50,6 +53,9 @@ const FAULTS: &[(Planted, Opening)] = &[
     (Planted::RepeatedReplyIsNew, Opening::Reply),
     (Planted::EscapedPollIsAbsent, Opening::HandOver),
     (Planted::SimilarIsAbsent, Opening::Similar),
+    (Planted::ClockPauseStays, Opening::Behind(Obstacle::ClockStep)),
+    (Planted::SlowServerNeverSends, Opening::Behind(Obstacle::SlowServer)),
+    (Planted::RefusedAccountStaysHealthy, Opening::Behind(Obstacle::AccountRefused)),
 ];
 
 pub fn faults() -> impl Iterator<Item = Planted> {

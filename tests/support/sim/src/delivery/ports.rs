@@ -16,7 +16,7 @@ use networks::{Adapter, BlueskyConfig, CallError, Detail};
 use tokio::sync::oneshot;
 use zeroize::Zeroizing;
 
-use super::time::Timers;
+use super::time::{SECOND, Time, Timers};
 use crate::random::Random;
 
 /// Where a request's outcome goes.
@@ -29,11 +29,12 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 pub fn ports(clock: &Arc<Timers>, outbox: &Arc<Outbox>, keys: &Arc<Keys>, seed: u64) -> Result<Ports, EgressError> {
     let egress = Egress::with_transport(Arc::clone(outbox) as _)?;
     let adapters = networks::adapters(&egress, BlueskyConfig::default());
+    let time = clock.time.clone();
     Ok(Ports {
         clock: Arc::clone(clock) as _,
         entropy: Arc::new(Random::new(seed)),
         keyring: Arc::clone(keys) as _,
-        networks: Arc::new(Adapters { adapters, services: Services::new(egress.clone()), egress }),
+        networks: Arc::new(Adapters { adapters, services: Services::new(egress.clone()), egress, time }),
         notifier: Arc::new(NoDesktop),
         opener: Arc::new(NoDesktop),
         programs: Arc::new(NoDesktop),
@@ -66,6 +67,7 @@ struct Adapters {
     egress: Egress,
     adapters: Vec<Arc<dyn Adapter>>,
     services: Services,
+    time: Time,
 }
 
 #[async_trait]
@@ -87,7 +89,7 @@ impl Networks for Adapters {
     }
 
     async fn clock_ahead_s(&self, _: &str) -> Option<i64> {
-        Some(0)
+        Some(self.time.network_ahead() / SECOND)
     }
 
     fn team_server(&self, origin: &str) -> remote::Server {

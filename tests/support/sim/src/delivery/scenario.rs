@@ -4,6 +4,7 @@ use anyhow::Result;
 use serde_json::json;
 
 use super::item::{Item, Role};
+use super::obstacles::Obstacle;
 use super::posts::Shape;
 use super::process::switch_job;
 use super::site::{Kind, list, text};
@@ -29,6 +30,8 @@ pub enum Opening {
     Similar,
     /// A link or a published post is reposted, or a new post plans its repost.
     Repost,
+    /// A post comes due while a lasting fault is in its way.
+    Behind(Obstacle),
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -36,6 +39,8 @@ pub struct Plan {
     pub opening: Opening,
     pub kind: Kind,
     pub is_team: bool,
+    /// An obstacle appears before the random action of this number, if there are that many.
+    obstructed_at: usize,
 }
 
 impl Plan {
@@ -45,6 +50,12 @@ impl Plan {
             [Post, Thread, HandOver, Reply, Published, HandOver, Takeover, Thread, Reply, HandOver, Repost, Similar];
         // in turn, so that any few seeds have all of them
         let (opening, random) = (OPENINGS[(seed % OPENINGS.len() as u64) as usize], Random::new(!seed));
+        if seed.is_multiple_of(7) {
+            let obstacle = Obstacle::ALL[(seed / 7 % Obstacle::ALL.len() as u64) as usize];
+            let kind = [Kind::Mastodon, Kind::Bluesky, Kind::GoToSocial, Kind::Bluesky][(seed % 4) as usize];
+            let is_team = obstacle.needs_team() || random.percent(25);
+            return Self { opening: Opening::Behind(obstacle), kind, is_team, obstructed_at: 0 };
+        }
         let kind = match random.below(16) {
             0 | 1 if !matches!(opening, Reply | Published | Repost) => Kind::Postiz,
             2 | 3 if !matches!(opening, Reply | Published | Repost) => Kind::Buffer,
@@ -52,7 +63,7 @@ impl Plan {
             other if other % 2 == 0 => Kind::Mastodon,
             _ => Kind::GoToSocial,
         };
-        Self { opening, kind, is_team: opening == Takeover || random.percent(25) }
+        Self { opening, kind, is_team: opening == Takeover || random.percent(25), obstructed_at: random.below(25) }
     }
 }
 
@@ -134,6 +145,9 @@ impl World {
         switch_job("remote_scheduling", self.hands_over)?;
         switch_job("inbox", plan.opening == Opening::Reply)?;
         self.connect(ADA)?;
+        if matches!(plan.opening, Opening::Behind(_)) {
+            return self.open(plan.opening);
+        }
         if plan.is_team {
             self.start(BEN)?;
             if plan.opening == Opening::Takeover || self.random.percent(40) {
@@ -145,7 +159,10 @@ impl World {
         }
         self.open(plan.opening)?;
         self.trouble = self.choose(&[0, 0, 15, 40]);
-        for _ in 0..1 + self.random.below(9) {
+        for turn in 0..1 + self.random.below(9) {
+            if turn == plan.obstructed_at {
+                self.obstruct()?;
+            }
             self.do_something()?;
         }
         // a planned post has a card, which needs a place for files
@@ -169,6 +186,7 @@ impl World {
             Opening::Reply => return self.answer_a_message(who),
             Opening::Similar => return self.meet_a_similar_post(who),
             Opening::Repost => return self.open_repost(who),
+            Opening::Behind(obstacle) => return self.meet_obstacle(obstacle),
             Opening::Thread => Shape::Thread,
             Opening::HandOver => self.choose(&[Shape::Text, Shape::Poll, Shape::Poll, Shape::Image]),
             _ => self.choose(&[Shape::Text, Shape::Image, Shape::Poll, Shape::Thread]),
@@ -289,21 +307,28 @@ impl World {
     }
 
     /// Ends all trouble, and lets every due time and every late request come.
-    fn calm_down(&mut self) -> Result<()> {
+    pub fn calm_down(&mut self) -> Result<()> {
         self.note("from now on nothing goes wrong");
         self.trouble = 0;
         self.next_writes.clear();
+        let was_refused = self.site.refuses_account;
+        self.remove_obstacle();
         for who in 0..self.computers.len() {
             (self.computers[who].without_server, self.computers[who].without_network) = (false, false);
             self.start(who)?;
+            // only a due post makes Sendoff check by itself, and copies at a scheduler must be taken back before that
+            if was_refused && self.hands_over {
+                self.command(who, "check_account", "", json!({ "account": self.account }))?;
+            }
             // a person alone may stay paused, and nothing must go out then
             if self.computers[who].is_paused && (self.is_team() || self.random.percent(70)) {
                 self.toggle_pause(who, 0)?;
             }
         }
         self.calm_since = self.time.now();
-        for by in [SECOND, 30 * SECOND, 61 * SECOND, 6 * SECOND, SECOND] {
-            self.step(by)?;
+        self.expect_progress()?;
+        for after in [1, 31, 92, 98, 99] {
+            self.step_to(self.calm_since + after * SECOND)?;
         }
         if self.is_team() && !self.computers[BEN].has_login && self.sync(BEN)? && self.sync(ADA)? {
             // he has nothing more to add, and his syncs take time
@@ -336,6 +361,7 @@ impl World {
 
     fn step_by_or_until_due(&mut self, by: i64) -> Result<()> {
         self.step_to(self.due_times().into_iter().fold(self.time.now() + by, i64::min))?;
+        self.expect_progress()?;
         // one computer's sync reaches the other, and that one acts
         let running = self.computers.iter().filter(|computer| computer.process.is_some()).count();
         (0..running).try_for_each(|_| self.step(6 * SECOND))

@@ -135,6 +135,8 @@ pub struct Site {
     pub stalled_until: i64,
     /// The server adds words to what it publishes at once, so a post is only similar to its request.
     pub adds_footer: bool,
+    /// The account is deactivated or disabled. Its login stays valid.
+    pub refuses_account: bool,
     /// The text that stands for the scenario's repost.
     pub repost_mark: String,
     last_id: usize,
@@ -151,6 +153,7 @@ impl Site {
             blocked,
             stalled_until: 0,
             adds_footer: false,
+            refuses_account: false,
             repost_mark: String::new(),
             last_id: 100_000,
         }

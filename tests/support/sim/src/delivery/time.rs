@@ -27,29 +27,43 @@ pub fn millis(duration: Duration) -> i64 {
     i64::try_from(duration.as_micros().div_ceil(1_000)).unwrap_or(NEVER)
 }
 
-/// The one time that all computers and servers show.
+/// The true time, and how far the computers' and the network's clocks are ahead of it.
 #[derive(Debug, Clone, Default)]
-pub struct Time(Arc<AtomicI64>);
+pub struct Time {
+    now: Arc<AtomicI64>,
+    computer_error: Arc<AtomicI64>,
+    network_error: Arc<AtomicI64>,
+}
 
 impl Time {
     pub fn now(&self) -> i64 {
-        self.0.load(Ordering::Relaxed)
+        self.now.load(Ordering::Relaxed)
     }
 
     pub fn advance_to(&self, at: i64) {
-        self.0.fetch_max(at, Ordering::Relaxed);
+        self.now.fetch_max(at, Ordering::Relaxed);
+    }
+
+    pub fn set_errors(&self, computers: i64, network: i64) {
+        self.computer_error.store(computers, Ordering::Relaxed);
+        self.network_error.store(network, Ordering::Relaxed);
+    }
+
+    /// What a computer finds when it compares its clock with the network's.
+    pub fn network_ahead(&self) -> i64 {
+        self.network_error.load(Ordering::Relaxed) - self.computer_error.load(Ordering::Relaxed)
     }
 
     /// Takes a millisecond, so that no two requests or commands have the same time.
     pub fn tick(&self) -> i64 {
-        self.0.fetch_add(1, Ordering::Relaxed) + 1
+        self.now.fetch_add(1, Ordering::Relaxed) + 1
     }
 }
 
 /// A process's clock. Its timers fire only when the simulator wakes them, so a long step is like a suspend.
 #[derive(Debug)]
 pub struct Timers {
-    time: Time,
+    pub time: Time,
     waiting: Mutex<Vec<(i64, oneshot::Sender<()>)>>,
 }
 
@@ -70,7 +84,7 @@ impl Timers {
 #[async_trait]
 impl Clock for Timers {
     fn now(&self) -> Timestamp {
-        timestamp(self.time.now())
+        timestamp(self.time.now() + self.time.computer_error.load(Ordering::Relaxed))
     }
 
     fn uptime(&self) -> Duration {

@@ -4,6 +4,7 @@ use anyhow::{Context as _, Result};
 use egress::{Body, EgressError, HeaderMap, Outgoing, Response, Upload, Url};
 use serde_json::{Value, json};
 
+use super::obstacles::Obstacle;
 use super::ports::Caller;
 use super::site::{Kind, Origin, text};
 use super::team_server;
@@ -108,6 +109,21 @@ pub enum Fate {
     SenderKilled,
 }
 
+impl Fate {
+    /// What Sendoff may blame for it.
+    fn causes(self, request: &Request) -> &'static [&'static str] {
+        match self {
+            Self::Answered => &[],
+            // a ticket may be lost with the answer
+            _ if request.is_for_team() => &["team_server_absent", "unconfirmed"],
+            Self::Refused(429) => &["rate_limited"],
+            Self::Refused(_) => &["rejected"],
+            _ if self == Self::Unreachable || !request.is_write() => &["offline"],
+            _ => &["unconfirmed"],
+        }
+    }
+}
+
 /// What can leave a write unconfirmed.
 pub const UNCONFIRMED: &[Fate] = &[
     Fate::Lost,
@@ -128,6 +144,7 @@ const SYNCS: &[Fate] = &[Fate::Unreachable, Fate::GatewayTimeout, Fate::GatewayT
 pub enum Event {
     /// Without a caller, its sender has given up.
     Arrival(Box<Request>, Option<Caller>),
+    Answer(Box<Response>, Caller),
     Timeout(Caller),
 }
 
@@ -153,8 +170,17 @@ impl World {
         if matches!(fate, Fate::Unanswered | Fate::GatewayTimeout | Fate::SenderKilled) {
             self.arrive(&request, false)?;
         }
+        self.happened.extend(fate.causes(&request));
         let gateway_timeout = request.response(504, "Gateway Time-out");
         let outcome = match fate {
+            Fate::Answered if request.is_for_team() && self.server_takes > 0 => {
+                self.under_way.push((
+                    now + self.server_takes / 2,
+                    who,
+                    Event::Arrival(Box::new(request), Some(caller)),
+                ));
+                return Ok(());
+            }
             Fate::Answered => Ok(self.arrive(&request, false)?),
             Fate::Unreachable => Err(EgressError::Connect { host: String::new(), detail: "no route".to_owned() }),
             Fate::GatewayTimeout => Ok(gateway_timeout),
@@ -196,7 +222,8 @@ impl World {
                 (computer.without_network, for_writes, self.trouble, fates)
             }
         };
-        if is_cut_off {
+        let outage = if request.is_for_team() { Obstacle::ServerDown } else { Obstacle::NetworkDown };
+        if is_cut_off || self.obstacle == Some(outage) {
             return Fate::Unreachable;
         }
         if is_write && let Some(fate) = self.next_writes.pop_front() {
@@ -219,11 +246,14 @@ impl World {
             Kind::Postiz => self.site.answer_as_postiz(request, origin),
             Kind::Mastodon | Kind::GoToSocial => self.site.answer_as_mastodon(request, origin),
         };
+        self.happened.extend((status >= 400 && request.method != "GET").then_some("rejected"));
         Ok(request.response(status, body))
     }
 
     /// Lets everything happen that is under way until `at`, then fires the timers that are due.
     pub fn step_to(&mut self, at: i64) -> Result<()> {
+        // a long step is like a suspend
+        self.happened.extend((at > self.time.now() + MINUTE).then_some("not_running"));
         loop {
             let due = self.under_way.iter().enumerate().filter(|(_, (due, ..))| *due <= at);
             let Some((index, _)) = due.min_by_key(|(_, (due, ..))| *due) else { break };
@@ -234,6 +264,12 @@ impl World {
                     self.note(format!("  {} {} arrives late", request.method, request.path));
                     self.arrive(&request, true)?;
                 }
+                Event::Arrival(request, Some(caller)) if request.is_for_team() => {
+                    let answer = Event::Answer(Box::new(self.arrive(&request, false)?), caller);
+                    self.under_way.push((due + self.server_takes / 2, who, answer));
+                    continue;
+                }
+                Event::Answer(response, caller) => drop(caller.send(Ok(*response))),
                 Event::Arrival(request, Some(caller)) => {
                     let is_late = caller.is_closed();
                     drop(caller.send(Ok(self.arrive(&request, is_late)?)));

@@ -1,6 +1,6 @@
 //! Everything in one scenario: the computers, their servers, and what the users asked for.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::fmt::{Display, Write as _};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use tokio::sync::oneshot::error::TryRecvError;
 
 use super::item::Item;
+use super::obstacles::Obstacle;
 use super::ports::Keys;
 use super::process::Process;
 use super::site::{Kind, Site};
@@ -59,6 +60,11 @@ pub struct World {
     pub server: Option<TeamServer>,
     /// Of a hundred writes to the network, this many go wrong.
     pub trouble: u32,
+    pub obstacle: Option<Obstacle>,
+    /// How long each request to the team server takes.
+    pub server_takes: i64,
+    /// The users' commands so far, and the faults by the name of the cause that each can be.
+    pub happened: BTreeSet<&'static str>,
     /// These come before the dice.
     pub next_writes: VecDeque<Fate>,
     pub under_way: Vec<(i64, usize, Event)>,
@@ -100,6 +106,9 @@ impl World {
             site: Site::new(kind),
             server,
             trouble: 0,
+            obstacle: None,
+            server_takes: 0,
+            happened: BTreeSet::new(),
             next_writes: VecDeque::new(),
             under_way: Vec::new(),
             writes: Vec::new(),
@@ -155,6 +164,7 @@ impl World {
     pub fn kill(&mut self, who: usize) {
         if let Some(process) = self.computers[who].process.take() {
             self.note(format!("{} is killed", self.computers[who].name));
+            self.happened.extend(["not_running", "unconfirmed"]);
             process.kill();
         }
     }
@@ -217,6 +227,7 @@ impl World {
     pub fn command(&mut self, who: usize, name: &'static str, about: &str, body: Value) -> Result<Outcome> {
         self.start(who)?;
         self.time.tick();
+        self.happened.insert(name);
         self.note(format!("{}: {name} {about}", self.computers[who].name));
         Ok(match self.call(who, name, body)? {
             Some(Ok(reply)) => {
