@@ -4,7 +4,7 @@ use anyhow::{Context as _, Result, ensure};
 use serde_json::json;
 
 use super::posts::Shape;
-use super::site::text;
+use super::site::{Kind, text};
 use super::time::{MINUTE, SECOND, parse};
 use super::traffic::{Event, Fate};
 use super::world::{ADA, World};
@@ -136,7 +136,19 @@ impl World {
             ensure!(self.writes.len() <= 2, "the refused account was sent {} posts", self.writes.len());
         }
         self.remove_obstacle();
-        self.expect_out(item)
+        self.expect_out(item)?;
+        if obstacle == Obstacle::NetworkDown && self.site.kind == Kind::Mastodon {
+            self.cancel_a_waiting_edit(item)?;
+        }
+        Ok(())
+    }
+
+    /// The outage returns. An edit that is cancelled meanwhile must not go out afterwards.
+    fn cancel_a_waiting_edit(&mut self, of: usize) -> Result<()> {
+        self.next_writes.extend([Fate::Unreachable; 3]);
+        self.edit_published(ADA, of)?;
+        self.cancel_edit(ADA, self.items.len() - 1)?;
+        self.calm_down()
     }
 
     /// In steps no longer than the publisher's own sleep, so that it retries about as often as it really would.

@@ -20,10 +20,10 @@ impl World {
         let end = awaited.map(|(at, ..)| *at).fold(began, i64::max) + MINUTE;
         while let Some(problem) = problem(self)? {
             let now = self.time.now();
-            if now >= end {
+            if now > end {
                 bail!("after a minute, {problem}");
             }
-            self.step_to(end.min(now + (now - began).clamp(SECOND, 5 * SECOND)))?;
+            self.step_to((end + 1).min(now + (now - began).clamp(SECOND, 5 * SECOND)))?;
         }
         Ok(())
     }
