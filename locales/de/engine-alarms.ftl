@@ -1,4 +1,5 @@
 login-ended = Sendoff: Konto neu verbinden
+account-refused = Sendoff: Ein Konto wurde abgelehnt
 manual-post = Sendoff: Zeit, manuell zu posten
 failed = Sendoff: Veröffentlichung fehlgeschlagen
 unconfirmed = Sendoff: Veröffentlichung unbestätigt

@@ -1,4 +1,6 @@
 clock = Die Veröffentlichung ist pausiert, weil die Uhr dieses Computers womöglich falsch geht.
+was-paused = Die Veröffentlichung war pausiert.
+was-paused-for-clock = Die Veröffentlichung war pausiert, weil die Uhr dieses Computers falsch zu gehen schien.
 restored = Die Veröffentlichung ist pausiert, bis Sie die Wiederherstellung bestätigen.
 not-running = Sendoff läuft nicht.
 failing = Die Veröffentlichung schlägt auf diesem Computer wiederholt fehl. Prüfen Sie den freien Speicherplatz und das Protokoll.
@@ -6,6 +8,7 @@ offline = Der letzte Versuch hat das Netzwerk nicht erreicht.
 team-server-absent = Der Teamserver ist nicht erreichbar.
 team-server-slow = Der Teamserver antwortet zu langsam.
 team-sync = Dieser Computer kann sich nicht mit dem Teamserver synchronisieren.
+account-refused = Das Netzwerk lehnt dieses Konto ab.
 refused = Das Netzwerk hat den Beitrag abgelehnt.
 refused-with = Nichts wurde veröffentlicht, weil das Netzwerk dieses Konto ablehnt: { $words }
 unconfirmed = Sendoff prüft, ob der Beitrag angekommen ist.

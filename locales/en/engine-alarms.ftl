@@ -1,4 +1,5 @@
 login-ended = Sendoff: Reconnect an account
+account-refused = Sendoff: An account was refused
 manual-post = Sendoff: Time to post manually
 failed = Sendoff: Publishing failed
 unconfirmed = Sendoff: Check whether this was published

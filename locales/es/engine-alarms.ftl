@@ -1,4 +1,5 @@
 login-ended = Sendoff: reconecta una cuenta
+account-refused = Sendoff: Se rechazó una cuenta
 manual-post = Sendoff: es hora de publicar manualmente
 failed = Sendoff: error al publicar
 unconfirmed = Sendoff: comprueba si se publicó

@@ -1,4 +1,6 @@
 clock = Los envíos están en pausa porque el reloj de este dispositivo puede estar mal.
+was-paused = Los envíos estaban en pausa.
+was-paused-for-clock = Los envíos estaban en pausa porque el reloj de este dispositivo parecía incorrecto.
 restored = Los envíos están en pausa hasta que confirmes la restauración.
 not-running = Sendoff no se está ejecutando.
 failing = Los envíos siguen fallando en este dispositivo. Revisa el espacio libre y el registro.
@@ -6,6 +8,7 @@ offline = El último intento no llegó a la red.
 team-server-absent = No se puede conectar con el servidor del equipo.
 team-server-slow = El servidor del equipo tarda demasiado en responder.
 team-sync = Este dispositivo no puede sincronizarse con el servidor del equipo.
+account-refused = La red rechaza esta cuenta.
 refused = La red la rechazó.
 refused-with = No se publicó nada porque la red rechaza esta cuenta: { $words }
 unconfirmed = Sendoff está comprobando si llegó.

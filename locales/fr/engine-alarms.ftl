@@ -1,4 +1,5 @@
 login-ended = Sendoff : reconnectez un compte
+account-refused = Sendoff : Un compte a été refusé
 manual-post = Sendoff : c’est l’heure de publier manuellement
 failed = Sendoff : échec de la publication
 unconfirmed = Sendoff : publication non confirmée

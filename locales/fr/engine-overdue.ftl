@@ -1,4 +1,6 @@
 clock = La publication est en pause, car l’horloge de cet ordinateur semble déréglée.
+was-paused = La publication était en pause.
+was-paused-for-clock = La publication était en pause, car l’horloge de cet ordinateur semblait décalée.
 restored = La publication est en pause jusqu’à ce que vous confirmiez la restauration.
 not-running = Sendoff n’est pas lancé.
 failing = La publication échoue sans cesse sur cet ordinateur. Vérifiez l’espace disque et le journal.
@@ -6,6 +8,7 @@ offline = La dernière tentative n’a pas atteint le réseau.
 team-server-absent = Le serveur d’équipe est injoignable.
 team-server-slow = Le serveur d’équipe répond trop lentement.
 team-sync = Cet ordinateur ne peut pas se synchroniser avec le serveur d’équipe.
+account-refused = Le réseau refuse ce compte.
 refused = Le réseau l’a refusée.
 refused-with = Rien n’a été publié, car le réseau refuse ce compte : { $words }
 unconfirmed = Sendoff vérifie si elle est arrivée.

@@ -1,4 +1,5 @@
 login-ended = Sendoff: reconecte uma conta
+account-refused = Sendoff: Uma conta foi recusada
 manual-post = Sendoff: hora de postar manualmente
 failed = Sendoff: falha ao publicar
 unconfirmed = Sendoff: confira se foi publicado

@@ -1,4 +1,6 @@
 clock = A publicação está pausada porque o relógio deste computador pode estar errado.
+was-paused = A publicação estava pausada.
+was-paused-for-clock = A publicação estava pausada porque o relógio deste computador parecia errado.
 restored = A publicação está pausada até você confirmar a restauração.
 not-running = O Sendoff não está em execução.
 failing = A publicação continua falhando neste computador. Confira o espaço em disco e o log.
@@ -6,6 +8,7 @@ offline = A última tentativa não chegou à rede.
 team-server-absent = Não é possível acessar o servidor da equipe.
 team-server-slow = O servidor da equipe demora demais para responder.
 team-sync = Este computador não consegue sincronizar com o servidor da equipe.
+account-refused = A rede recusa esta conta.
 refused = A rede recusou o envio.
 refused-with = Nada foi publicado porque a rede recusa esta conta: { $words }
 unconfirmed = O Sendoff está verificando se o envio chegou.

@@ -29,6 +29,7 @@ const LINE_BYTES: usize = 340;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Kind {
     LoginEnded,
+    AccountRefused,
     ManualPost,
     Failed,
     Unconfirmed,
@@ -43,7 +44,7 @@ impl Kind {
     /// Webhooks get it, and it is part of the stored keys.
     pub(super) const fn name(self) -> &'static str {
         match self {
-            Self::LoginEnded => "login_ended",
+            Self::LoginEnded | Self::AccountRefused => "login_ended",
             Self::ManualPost => "manual_post",
             Self::Failed => "failed",
             Self::Unconfirmed => "unconfirmed",
@@ -58,6 +59,7 @@ impl Kind {
     fn title(self, t: AlarmsTexts) -> &'static str {
         match self {
             Self::LoginEnded => t.login_ended(),
+            Self::AccountRefused => t.account_refused(),
             Self::ManualPost => t.manual_post(),
             Self::Failed => t.failed(),
             Self::Unconfirmed => t.unconfirmed(),
@@ -173,7 +175,9 @@ pub(super) async fn alarms(
         let when = if kind == Kind::LoginExpires { at.strftime("%F").to_string() } else { at.to_string() };
         let key = format!("{}/{}/{when}", kind.name(), account.id);
         let mut details = vec![account.full_handle()];
-        details.extend(engine.refusals().await?.of(account));
+        let refusal = engine.refusals().await?.of(account);
+        let kind = if refusal.is_some() { Kind::AccountRefused } else { kind };
+        details.extend(refusal);
         found.push(Alarm { kind, key, summary: summary(engine, account, at), details: details.join(" · ") });
     }
     let mut may_be_new = |job: &Job| {
@@ -194,7 +198,9 @@ pub(super) async fn alarms(
         let Some(kind) = kind_of(one, is_here, stands_in, now) else { continue };
         let scheduled_it = post.sign_off.as_ref().is_some_and(|sign_off| sign_off.by == engine.person);
         let is_ours = covers(account.id) || (account.is_by_hand() && (stands_in || scheduled_it));
-        let has_login_alarm = !account.removed && matches!(account.health, Health::ReconnectNeeded { .. });
+        let has_login_alarm = *cause != Cause::AccountRefused
+            && !account.removed
+            && matches!(account.health, Health::ReconnectNeeded { .. });
         let key = key_of(job, kind);
         if !is_ours || sent.contains_key(&key) || (kind == Kind::Overdue && has_login_alarm) {
             continue;
@@ -208,7 +214,12 @@ pub(super) async fn alarms(
         match kind {
             Kind::Overdue => summary = format!("{summary} · {}", engine.texts().overdue.cause(*cause)),
             Kind::ManualPost => {}
-            _ if *cause == Cause::Queued => details.push(engine.texts().publisher.reason_not_running().to_owned()),
+            Kind::Missed => {
+                summary = format!("{summary} · {}", engine.texts().overdue.cause_of_miss(*cause));
+                if matches!(cause, Cause::Offline | Cause::AccountRefused | Cause::Rejected | Cause::Plugin) {
+                    details.push(situation.sentence(engine, one, account));
+                }
+            }
             _ => details.push(situation.sentence(engine, one, account)),
         }
         details.retain(|part| !part.is_empty());

@@ -171,6 +171,7 @@ pub(crate) async fn run(engine: &Shared, state: &mut State) {
             Seen::Jumped { by_s } => skew.jumped(engine, by_s),
         }
         signal.update(engine);
+        overdue::pauses::observe(engine);
         let early = SHORTEST.saturating_sub(uptime.saturating_sub(looked));
         if !early.is_zero() {
             // with every news at the clock, so that nobody resumes under one that is about to pause it
@@ -332,6 +333,9 @@ async fn waiting(engine: &Shared, running: &SharedRunning, mut job: Job, moment:
             (_, Some(reason)) => reason.clone(),
             (_, None) => Reason::NobodyPublishing,
         };
+        if overdue::pauses::note_miss(engine, &job).await.is_err() {
+            overdue::note_failure(engine);
+        }
         return step(engine, Mutation::Miss { job: job.id, reason }).await;
     }
     let leased = |job: &Job| job.state != JobState::Scheduled && job.lease_until.is_some_and(|until| until > now);

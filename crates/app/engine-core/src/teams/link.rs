@@ -146,7 +146,12 @@ impl Link {
             opened => opened.map_err(|error| later(vault(error)))?,
         };
         let Some(session) = Session::from_bytes(&plain) else { return Err(self.over()) };
-        match self.server.renew(session).await {
+        let began = self.uptime();
+        let answer = self.server.renew(session).await;
+        if answer.is_err() {
+            self.width.learn(&answer, self.uptime().saturating_sub(began));
+        }
+        match answer {
             Ok(tokens) => self.keep(access, tokens).await.map_err(later),
             Err(Failure::SignedOut) => Err(self.over()),
             Err(error) => Err(later(failure(&error))),

@@ -24,6 +24,8 @@ pub(super) struct Report {
     pub answers: u64,
     /// Changes when records arrive.
     head: u64,
+    #[serde(default)]
+    timed_out: bool,
 }
 
 /// Writes reports, but only those with news: an idle computer leaves its disk alone.
@@ -33,16 +35,17 @@ pub(super) struct Reporter(Report);
 impl Reporter {
     /// Replaces whatever an earlier process reported.
     pub(super) async fn begin(engine: &Engine) -> Self {
-        let reporter = Self(Report { sync: Sync::Starting, answers: 0, head: 0 });
+        let reporter = Self(Report { sync: Sync::Starting, answers: 0, head: 0, timed_out: false });
         reporter.write(engine).await;
         reporter
     }
 
     pub(super) async fn report(&mut self, engine: &Engine, team: &Team, answers: u64, done: Option<&Exchanged>) {
         let (before, sync) = (self.0, team.sync());
-        self.0 = Report { sync, answers, head: done.map_or(before.head, |done| done.head) };
+        self.0 =
+            Report { sync, answers, head: done.map_or(before.head, |done| done.head), timed_out: team.timed_out() };
         let same_state = std::mem::discriminant(&sync) == std::mem::discriminant(&before.sync);
-        if !same_state || (self.0.answers, self.0.head) != (before.answers, before.head) {
+        if !same_state || self.0 != (Report { sync, ..before }) {
             self.write(engine).await;
         }
     }
@@ -56,6 +59,11 @@ impl Reporter {
 
 pub(super) async fn read(engine: &Engine) -> Option<Report> {
     serde_json::from_value(engine.store.setting(REPORT).await.ok()??).ok()
+}
+
+/// Whether the syncing process's last request took too long.
+pub(crate) async fn timed_out(engine: &Engine) -> bool {
+    read(engine).await.is_some_and(|report| report.timed_out)
 }
 
 pub(super) async fn asked(engine: &Engine) -> u64 {

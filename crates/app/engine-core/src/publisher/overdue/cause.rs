@@ -5,13 +5,13 @@ use std::sync::LazyLock;
 
 use contract::ApiError;
 use contract::overdue::Cause;
-use contract::program::{Language, Publishing};
+use contract::program::Language;
 use domain::account::{Account, Health};
 use domain::id::{AccountId, PostId};
 use domain::job::{Job, JobState, Reason};
 use domain::post::Post;
 
-use super::{Delivery, stopped};
+use super::{Delivery, pauses, stopped};
 use crate::engine::Engine;
 use crate::errors::storage;
 use crate::lines::Accounts;
@@ -97,6 +97,8 @@ impl Situation {
         let posts = engine.store.posts(&ids).await.map_err(|error| storage(&error))?;
         let files = posts.values().flat_map(|post| post.draft.images()).collect();
         let board = if jobs.iter().any(|job| job.state.is_open()) { engine.board_for(&files).await? } else { None };
+        let any_missed = jobs.iter().any(|job| job.state == JobState::Missed);
+        let paused = if any_missed { pauses::missed(engine).await? } else { BTreeMap::new() };
         let mut deliveries = Vec::new();
         for job in jobs {
             let Some((post, account)) = posts.get(&job.post).zip(self.accounts.get(&job.account)) else { continue };
@@ -106,10 +108,10 @@ impl Situation {
                 JobState::Handed => Cause::Manual,
                 JobState::Unsure => Cause::Unconfirmed,
                 JobState::Refused => self.of_reason(&job, account).unwrap_or(Cause::Rejected),
-                JobState::Missed => self.of_reason(&job, account).unwrap_or_else(|| match engine.publishing() {
-                    Publishing::Paused { since } if since <= job.latest_start() => Cause::Paused,
-                    _ => Cause::NotRunning,
-                }),
+                JobState::Missed => {
+                    let pause = paused.get(&job.latest_start().as_second()).filter(|_| self.is_here(account.id));
+                    self.of_reason(&job, account).or(pause.copied()).unwrap_or(Cause::NotRunning)
+                }
                 _ if job.remote_copy.is_some() => Cause::AtScheduler,
                 _ if !job.has_ticket() && !deliver::is_signed(post, &job) => Cause::Edited,
                 _ if !job.begun() && board.as_ref().is_some_and(|board| !board.lets_go(post, &self.accounts)) => {
@@ -135,7 +137,7 @@ impl Situation {
         };
         let last = self.of_reason(job, account).filter(|cause| !is_past(cause));
         match self.obstacle(engine, account, is_here).await {
-            // a sync that times out looks like an absent server
+            // one failed sync says less than the last attempt
             Some(Cause::TeamServerAbsent) if last == Some(Cause::TeamServerSlow) => return Cause::TeamServerSlow,
             // only the computer that was refused keeps the refusal
             Some(Cause::AccountDisconnected) if last == Some(Cause::AccountRefused) => return Cause::AccountRefused,
@@ -148,6 +150,12 @@ impl Situation {
             _ if is_early => Cause::OriginalNotOut,
             (JobState::Reconciling, _) => Cause::Unconfirmed,
             (_, Some(cause)) => cause,
+            _ if is_here
+                && !job.begun()
+                && let Some(cause) = pauses::at_deadline(engine, job) =>
+            {
+                cause
+            }
             _ if !is_here => Cause::OtherComputer,
             (JobState::Scheduled, None) => Cause::Queued,
             _ => Cause::Sending,
@@ -192,17 +200,43 @@ impl Situation {
     /// The cause with its details, which may quote the network.
     pub(crate) fn sentence(&self, engine: &Engine, one: &Delivery, account: &Account) -> String {
         let (t, job) = (engine.texts(), &one.job);
-        match (one.cause, &job.reason, self.refusal(engine, account.id)) {
+        let sentence = match (one.cause, &job.reason, self.refusal(engine, account.id)) {
             (Cause::AccountRefused, _, Some(refusal)) if !job.begun() => refusal,
+            (Cause::Paused | Cause::Clock, ..) if job.state == JobState::Missed => t
+                .publisher
+                .trouble(job, account)
+                .replace(t.publisher.reason_not_running(), t.overdue.cause_of_miss(one.cause)),
             _ if !job.state.is_open() && job.state != JobState::Held => t.publisher.trouble(job, account),
             (Cause::Offline | Cause::AccountRefused, Some(reason), _)
             | (Cause::Plugin, Some(reason @ Reason::Plugin { .. }), _) => t.publisher.why(reason),
             (cause, ..) => t.overdue.cause(cause).to_owned(),
-        }
+        };
+        without_error_number(&sentence).unwrap_or(sentence)
     }
 }
 
+/// The system's number for an error stays in the delivery's log.
+fn without_error_number(sentence: &str) -> Option<String> {
+    let (before, rest) = sentence.split_once(" (os error ")?;
+    Some(format!("{before}{}", rest.split_once(')')?.1))
+}
+
 impl OverdueTexts {
+    /// As [`Self::cause`], for a delivery that no longer waits.
+    pub(crate) fn cause_of_miss(self, cause: Cause) -> &'static str {
+        let publisher = self.root().publisher;
+        match cause {
+            Cause::Paused | Cause::Restored => self.was_paused(),
+            Cause::Clock => self.was_paused_for_clock(),
+            Cause::NotRunning | Cause::Queued | Cause::Sending => publisher.reason_not_running(),
+            Cause::AwaitingApproval => publisher.reason_not_approved(),
+            Cause::Edited => publisher.reason_changed(),
+            Cause::VaultLocked => self.root().vault.locked(),
+            Cause::Unconfirmed => publisher.reason_no_answer(),
+            _ => self.cause(cause),
+        }
+    }
+
     /// Why a delivery waits. It has nothing that the user wrote or named.
     pub(crate) fn cause(self, cause: Cause) -> &'static str {
         let publisher = self.root().publisher;
@@ -217,7 +251,8 @@ impl OverdueTexts {
             Cause::TeamServerAbsent => self.team_server_absent(),
             Cause::TeamServerSlow => self.team_server_slow(),
             Cause::TeamSync => self.team_sync(),
-            Cause::AccountRefused | Cause::Rejected => self.refused(),
+            Cause::AccountRefused => self.account_refused(),
+            Cause::Rejected => self.refused(),
             Cause::AccountDisconnected => publisher.reason_disconnected(),
             Cause::Plugin => self.root().plugin_accounts.blocked(),
             Cause::AwaitingApproval => publisher.blocked_by_approval(),

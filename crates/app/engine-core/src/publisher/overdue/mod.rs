@@ -1,10 +1,11 @@
-//! Works out which deliveries are past their time and not out, and why. Nothing is stored: the answer follows from the records, the
+//! Works out which deliveries are past their time and not out, and why. The answer follows from the records, the
 //! clock and the state of the program (ADR 175).
 //!
 //! A delivery *waits* while the publisher may still send it. It is *parked* in a state that only a person can end.
 
 mod cause;
 mod commands;
+pub(super) mod pauses;
 mod stopped;
 
 use std::collections::BTreeSet;

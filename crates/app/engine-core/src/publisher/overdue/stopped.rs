@@ -11,6 +11,7 @@ use contract::vault::VaultState;
 use crate::engine::Engine;
 use crate::locks::{self, FileLock};
 use crate::publisher::restored;
+use crate::teams::shared;
 
 /// What only the publishing process knows. It holds the file's lock meanwhile, which can't outlive a crash.
 const SIGNALS: [(Cause, &str); 3] = [
@@ -88,10 +89,13 @@ pub(super) async fn by_program(engine: &Engine) -> Result<Option<Cause>, ApiErro
 
 pub(super) async fn by_team_server(engine: &Engine) -> Option<Cause> {
     let team = engine.team.as_ref()?;
-    let sync = if publishes(engine) { team.sync() } else { crate::teams::shared::look(engine).await };
+    let sync = if publishes(engine) { team.sync() } else { shared::look(engine).await };
     match sync {
         Sync::Starting | Sync::NotRunning | Sync::VaultLocked | Sync::Receiving { .. } | Sync::UpToDate { .. } => None,
-        Sync::Offline { .. } => Some(Cause::TeamServerAbsent),
+        Sync::Offline { .. } => {
+            let is_slow = if publishes(engine) { team.timed_out() } else { shared::timed_out(engine).await };
+            Some(if is_slow { Cause::TeamServerSlow } else { Cause::TeamServerAbsent })
+        }
         _ => Some(Cause::TeamSync),
     }
 }
