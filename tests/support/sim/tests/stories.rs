@@ -8,7 +8,7 @@ use sim::delivery::{Simulator, can_find, faults, is_supported};
 use sim::{Seen, run, temporary_folder};
 use tokio::sync::Mutex;
 
-const SEEDS: u64 = 52;
+const SEEDS: u64 = 55;
 const FULL_SEEDS: u64 = 300;
 
 /// Injected faults and the full disk concern the whole process, and delivery scenarios wait for all of its threads.
