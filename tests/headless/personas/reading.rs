@@ -18,7 +18,7 @@ const UNSCOPED: &str = "
     list_versions get_version list_shorteners list_post_edits list_reposts get_instagram_grid get_tile_image get_thumbnails
     get_image transfer_progress get_post_metrics open_report save_report_as list_services preview_series next_slots
     list_comments find_emoji list_automation_problems dry_run_automation list_automation_recipes export_automation
-    get_reply_form check_reply detect_language list_plugins detect_bursts get_media read_video get_video_preview
+    get_reply_form check_reply detect_language list_plugins detect_bursts read_video get_video_preview
     get_subtitles get_video_tools
     encode_progress export_attachment get_video_frame get_teams team_sign_in_progress open_account prove_factor
     get_machines get_team list_unsent list_invitations list_publishers list_devices list_present list_chains
@@ -27,10 +27,10 @@ const UNSCOPED: &str = "
     list_oauth_apps list_webhooks list_webhook_deliveries get_plan get_subscription preview_plan_change get_brand
     get_white_label list_client_links get_phone_link list_guests list_guest_links list_audit export_audit
     get_conversation list_conversation_viewers get_job_log save_images get_machine_backup get_alarms
-    preview_posts_change find_cards";
+    preview_posts_change find_cards get_file_texts";
 
 /// They need a model or a file.
-const NOT_RUN: [&str; 2] = ["find_posts_by_meaning", "preview_import"];
+const NOT_RUN: [&str; 3] = ["get_media", "find_posts_by_meaning", "preview_import"];
 /// The sample has nothing that a persona would filter out of them.
 const SAME_IN_SAMPLE: [&str; 9] = [
     "list_remote_warnings",

@@ -60,7 +60,8 @@ pub async fn run(place: Place, ask: bool, task: Task) -> Outcome {
     };
     let added = async {
         let persona = session::persona(&host, persona.as_deref()).await?;
-        describe(&host, add(&host, persona, &files, folder.unwrap_or_default(), keep_metadata).await?, alt).await
+        describe(&host, persona, add(&host, persona, &files, folder.unwrap_or_default(), keep_metadata).await?, alt)
+            .await
     };
     let added = added.await;
     host.shutdown().await;
@@ -97,16 +98,22 @@ pub async fn add(
     }
     let mut stored = Vec::new();
     for media in all {
-        stored.push(host.run(GetMedia { media }).await?.media);
+        stored.push(host.run(ForPersona { for_persona, command: GetMedia { media } }).await?.media);
     }
     Ok(stored)
 }
 
-async fn describe(host: &Host, mut all: Vec<Media>, alts: Vec<String>) -> Result<Vec<Media>, ApiError> {
+async fn describe(
+    host: &Host,
+    for_persona: Option<PersonaId>,
+    mut all: Vec<Media>,
+    alts: Vec<String>,
+) -> Result<Vec<Media>, ApiError> {
     for (media, alt) in all.iter_mut().zip(alts).filter(|(media, alt)| media.alt != *alt) {
         let text = MediaText { alt, ..media.text() };
-        host.run(EditMedia { media: media.id, text, base: Some(media.text()) }).await?;
-        *media = host.run(GetMedia { media: media.id }).await?.media;
+        let command = EditMedia { media: media.id, text, base: Some(media.text()) };
+        host.run(ForPersona { for_persona, command }).await?;
+        *media = host.run(ForPersona { for_persona, command: GetMedia { media: media.id } }).await?.media;
     }
     Ok(all)
 }

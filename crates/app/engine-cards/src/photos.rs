@@ -4,6 +4,7 @@ use contract::library::ImageFitted;
 use contract::photos::{EditPhoto, GetPhotoLogo};
 use contract::posts::ImageSize;
 use contract::{ApiError, BadFile, Code};
+use domain::document::subtitles::Subtitles;
 use domain::id::{MediaId, PersonaId};
 use domain::media::{Fit, Media, Size};
 use domain::owners::Owners;
@@ -28,7 +29,7 @@ async fn open(call: &Call, media: MediaId, persona: Option<PersonaId>) -> Result
     }
     let owner = if let [owner] = photo.owners.personas.as_slice() { Some(*owner) } else { None };
     let call = call.for_persona(persona.or(call.persona()).or(owner)).await?;
-    Ok((photo, call))
+    Ok((call.engine.described_only_by(call.persona(), photo).await?, call))
 }
 
 async fn logo(call: &Call) -> Result<Option<Media>, ApiError> {
@@ -70,6 +71,7 @@ async fn edit_photo(call: &Call, command: EditPhoto) -> Result<ImageFitted, ApiE
     let own = Owners::of(call.persona());
     let personas = if own.personas.is_empty() { photo.owners.personas.clone() } else { own.personas };
     let owners = Owners { personas, privacy: photo.owners.privacy, ..Owners::default() };
+    let words = call.engine.file_subtitles(&[photo.id].into()).await?.pop();
     let (folder, now) = (call.engine.content_folder(), call.engine.now());
     let place = call.host.image_places().acquire().await.map_err(|error| internal(&error))?;
     let making = blocking(move || {
@@ -91,5 +93,8 @@ async fn edit_photo(call: &Call, command: EditPhoto) -> Result<ImageFitted, ApiE
         Err(error) if error.reject.as_deref() == Some(&Reject::Exists) => None,
         done => done?.undo(),
     };
+    if let Some(words) = words {
+        call.engine.record_file_text(&Subtitles { video: Some(media.id), ..words }).await?;
+    }
     Ok(ImageFitted { media: brand::file(&call.engine, media.id).await?.unwrap_or(media), undo })
 }

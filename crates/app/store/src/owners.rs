@@ -1,6 +1,7 @@
 //! Reads a whole workspace to find out whose each record is.
 
 use domain::Record;
+use domain::id::AccountId;
 use domain::owners::Survey;
 use sea_orm::{ConnectionTrait, DbBackend, Statement};
 
@@ -22,6 +23,22 @@ impl Store {
             self.each_record(table, "true", &mut |record| survey.add(record)).await?;
         }
         Ok(survey)
+    }
+
+    /// Whether any record may take its owners from one of these accounts.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    #[boxed::boxed]
+    pub async fn any_follows(&self, accounts: &[AccountId]) -> Result<bool, StoreError> {
+        let sql = "SELECT 1 FROM json_each(?) AS a \
+            WHERE EXISTS (SELECT 1 FROM post_target t CROSS JOIN post p ON p.id = t.post WHERE t.account = a.value AND p.persona IS NULL) \
+            OR EXISTS (SELECT 1 FROM series WHERE instr(data, a.value)) \
+            OR EXISTS (SELECT 1 FROM queue WHERE instr(data, a.value)) \
+            OR EXISTS (SELECT 1 FROM document WHERE instr(data, a.value)) LIMIT 1";
+        let accounts = serde_json::json!(accounts).to_string();
+        let query = Statement::from_sql_and_values(DbBackend::Sqlite, sql, [accounts.into()]);
+        Ok(self.readers.query_one_raw(query).await?.is_some())
     }
 
     /// Visits the records that may belong to no persona, without deleted ones. [`Record::home`] decides.

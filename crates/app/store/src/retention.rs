@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use domain::Key;
+use domain::automation::{Managed as _, ReplyTo};
 use domain::document::planned_draft::PlannedDraft;
 use domain::id::{MediaId, PostId};
 use domain::job::Job;
-use domain::media::Media;
+use domain::media::{FileNotes, Media};
 use domain::post::Post;
-use domain::privacy::{Cutoffs, ids_in};
+use domain::privacy::{Cutoffs, Dependents, ids_in};
+use domain::{Key, Record};
 use sea_orm::{ConnectionTrait, DatabaseConnection, DbBackend, Statement, Value};
 use serde_json::json;
 
@@ -24,6 +25,10 @@ const USING_FILES: [&str; 9] =
     ["post", "series", "idea", "snippet", "entry", "persona", "account", "document", "media"];
 const DELETE_CARDS_WITHOUT_PICTURES: &str = "DELETE FROM document WHERE type = 'image_card' AND NOT EXISTS (SELECT 1 \
     FROM json_each(document.data, '$.body.pictures') AS picture JOIN media ON media.id = picture.value ->> 'media')";
+const DELETE_SUBTITLES_WITHOUT_FILES: &str =
+    "DELETE FROM document WHERE type = 'subtitles' AND data ->> '$.body.video' NOT IN (SELECT id FROM media)";
+const DELETE_NOTES_WITHOUT_FILES: &str =
+    "DELETE FROM document WHERE type = 'file_notes' AND data ->> '$.body.file' NOT IN (SELECT id FROM media)";
 
 /// What has expired.
 #[derive(Debug, Default)]
@@ -44,8 +49,9 @@ impl Store {
         let (db, mut expiry, mut ids) = (&self.readers, Expiry::default(), HashSet::new());
         if let Some(latest) = cutoffs.posts.max(cutoffs.messages) {
             let old = format!("updated_at <= {}", crate::time::micros(latest));
+            let dependents = dependents(db).await?;
             for id in scan(db, "post", "id", &old, |_, id| Ok(Some(id))).await?.chunks(PAGE) {
-                for key in expired_posts(db, cutoffs, id).await? {
+                for key in expired_posts(db, cutoffs, &dependents, id).await? {
                     ids.extend(ids_in(&json!(key).to_string()).map(str::to_owned));
                     if let Key::Post(post) = key
                         && !post.is_edit()
@@ -57,6 +63,9 @@ impl Store {
         }
         expiry.files = expired_files(db, cutoffs, &ids).await?;
         ids.extend(expiry.files.iter().map(MediaId::to_string));
+        for notes in self.documents(Some(FileNotes::TYPE)).await?.iter().filter_map(FileNotes::read) {
+            ids.extend(expiry.files.contains(&notes.file).then(|| notes.alias().to_string()));
+        }
         if !ids.is_empty() {
             let quotes = |seq, text: String| Ok(ids_in(&text).any(|id| ids.contains(id)).then_some(seq));
             let text = "json_quote(subject) || data || ifnull(inverse, '')";
@@ -114,7 +123,7 @@ async fn delete(connection: &DatabaseConnection, cutoffs: &Cutoffs, batch: Batch
     connection.execute_unprepared("PRAGMA secure_delete = ON").await?;
     let db = begin(connection).await?;
     let keys = match batch {
-        Batch::Posts(ids) => expired_posts(&db, cutoffs, ids).await?,
+        Batch::Posts(ids) => expired_posts(&db, cutoffs, &dependents(&db).await?, ids).await?,
         Batch::Files(ids) => {
             expired_files(&db, cutoffs, &HashSet::new()).await?.intersection(ids).copied().map(Key::Media).collect()
         }
@@ -124,14 +133,40 @@ async fn delete(connection: &DatabaseConnection, cutoffs: &Cutoffs, batch: Batch
     }
     if matches!(batch, Batch::Files(_)) {
         db.execute_unprepared(DELETE_CARDS_WITHOUT_PICTURES).await?;
+        db.execute_unprepared(DELETE_NOTES_WITHOUT_FILES).await?;
+        db.execute_unprepared(DELETE_SUBTITLES_WITHOUT_FILES).await?;
     }
     db.commit().await?;
     connection.execute_unprepared("PRAGMA secure_delete = FAST").await?;
     Ok(keys)
 }
 
+async fn dependents(db: &impl ConnectionTrait) -> Result<Dependents, StoreError> {
+    let (mut dependents, mut ids) = (Dependents::default(), Vec::<PostId>::new());
+    let sql = "SELECT json_group_array(id) FROM post WHERE deleted = 0 AND status <> ?";
+    if let Some(row) = db.query_one_raw(statement(sql, "published")).await? {
+        ids = from_json("post", "", &row.try_get_by_index::<String>(0)?)?;
+    }
+    ids.retain(|id| Dependents::includes(*id));
+    let sql = "SELECT id, data FROM post WHERE id IN (SELECT value FROM json_each(?))";
+    for row in db.query_all_raw(statement(sql, json!(ids).to_string())).await? {
+        let (id, data): (String, String) = row.try_get_many_by_index()?;
+        dependents.add(&Record::Post(from_json("post", &id, &data)?));
+    }
+    for row in db.query_all_raw(statement("SELECT id, data FROM document WHERE type = ?", ReplyTo::TYPE)).await? {
+        let (id, data): (String, String) = row.try_get_many_by_index()?;
+        dependents.add(&Record::Document(from_json("document", &id, &data)?));
+    }
+    Ok(dependents)
+}
+
 /// Those of the posts that have expired, after their deliveries, their comments and what the plan kept beside them.
-async fn expired_posts(db: &impl ConnectionTrait, cutoffs: &Cutoffs, ids: &[String]) -> Result<Vec<Key>, StoreError> {
+async fn expired_posts(
+    db: &impl ConnectionTrait,
+    cutoffs: &Cutoffs,
+    dependents: &Dependents,
+    ids: &[String],
+) -> Result<Vec<Key>, StoreError> {
     // A post and its edits stay or go together.
     let sql = "SELECT post.data ->> '$.draft.edit_of.post' AS original, job.data FROM post JOIN job ON job.post = post.id \
                WHERE post.deleted > 1 AND original IN (SELECT value FROM json_each(?))";
@@ -150,7 +185,9 @@ async fn expired_posts(db: &impl ConnectionTrait, cutoffs: &Cutoffs, ids: &[Stri
         let (id, post, jobs): (String, String, String) = row.try_get_many_by_index()?;
         let (post, mut jobs): (Post, Vec<Job>) = (from_json("post", &id, &post)?, from_json("job", &id, &jobs)?);
         jobs.extend(edits.remove(&id).unwrap_or_default());
-        let is_needed = jobs.iter().any(|job| job.may_still_go_out() || cutoffs.protects(job));
+        let is_needed = jobs.iter().any(|job| {
+            job.may_still_go_out() || cutoffs.protects(job) || (job.is_live() && dependents.need(job.post, job.id))
+        });
         if !post.id.is_edit() && cutoffs.removes_post(&post) && !is_needed {
             keys.extend(jobs.iter().map(|job| Key::Job(job.id)));
             posts.extend(BTreeSet::from_iter(jobs.iter().map(|job| job.post).chain([post.id])));
@@ -188,8 +225,12 @@ async fn expired_files(
             }
             Ok(None::<()>)
         };
-        // a card keeps its photos, but not its own pictures
-        let data = if table == "document" { "iif(type = 'image_card', data -> '$.body.slides', data)" } else { "data" };
+        // a card keeps its photos, but not its own pictures, and subtitles and notes keep nothing
+        let data = if table == "document" {
+            "CASE type WHEN 'image_card' THEN data -> '$.body.slides' WHEN 'subtitles' THEN '' WHEN 'file_notes' THEN '' ELSE data END"
+        } else {
+            "data"
+        };
         scan(db, table, &format!("id || ' ' || {data}"), "1", keep_used).await?;
     }
     Ok(files)

@@ -10,7 +10,8 @@ use serde::{Deserialize, Serialize};
 use crate::id::PersonaId;
 use crate::record::{Key, Record};
 use crate::reply::Privacy;
-use crate::scope::{Joint, Scope};
+use crate::scope::{Joint, MANY, Scope};
+use crate::team::Member;
 pub(crate) use links::{Links, account_personas};
 pub use survey::{Survey, fingerprint};
 
@@ -19,6 +20,7 @@ pub use survey::{Survey, fingerprint};
 #[serde(default)]
 pub struct Owners {
     /// Sorted. Empty if the record is shared, or names its persona itself.
+    /// If a scope can't name them all, those that it names come first, and the rest follow.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub personas: Vec<PersonaId>,
     /// Shared on purpose: it stays shared wherever it is used.
@@ -72,10 +74,20 @@ impl Owners {
         }
     }
 
-    /// For what posts depend on. No owner may be left out, so it is shared if a scope can't name them all.
+    /// For what posts depend on, where no owner may be left out.
     pub(crate) const fn inclusive_scope(&self) -> Scope {
-        let personas = if self.personas.len() > Joint::PERSONAS_MAX { &[] } else { self.personas.as_slice() };
-        Scope::of_all(personas, self.privacy)
+        match self.personas.len() > Joint::PERSONAS_MAX {
+            true => Scope::of_all(&[MANY], self.privacy),
+            false => Scope::of_all(self.personas.as_slice(), self.privacy),
+        }
+    }
+
+    /// The scope that decides whether `member` sees or changes an account or a file with these owners, however many they are.
+    pub fn scope_for(&self, member: &Member) -> Scope {
+        let scope = self.inclusive_scope();
+        let held = self.personas.iter().filter(|persona| scope.is_of_many() && member.holds(Scope::Persona(**persona)));
+        let best = held.min_by_key(|persona| member.only_sees(Scope::Persona(**persona)));
+        best.map_or(scope, |persona| Scope::of_all(&[*persona], self.privacy))
     }
 
     /// Changes a file's claims, and its owners with them. A file that nothing claims any more keeps its owners.
@@ -113,6 +125,17 @@ impl Owners {
 
 pub(crate) fn sorted(personas: impl IntoIterator<Item = PersonaId>) -> Vec<PersonaId> {
     std::collections::BTreeSet::from_iter(personas).into_iter().collect()
+}
+
+/// Orders sorted `personas` so that a scope names the `preferred` ones, as far as they fit.
+pub(crate) fn prefer(mut personas: Vec<PersonaId>, preferred: &[PersonaId]) -> Vec<PersonaId> {
+    if personas.len() > Joint::PERSONAS_MAX {
+        personas.sort_by_cached_key(|persona| preferred.iter().position(|one| one == persona).unwrap_or(usize::MAX));
+        let (named, rest) = personas.split_at_mut(Joint::PERSONAS_MAX);
+        named.sort_unstable();
+        rest.sort_unstable();
+    }
+    personas
 }
 
 /// Whose a type of document is.

@@ -15,6 +15,7 @@ use crate::post::{Draft, Post};
 use crate::record::Record;
 use crate::reply::Privacy;
 use crate::series::Series;
+use crate::team::Member;
 
 /// A part of an organisation's records. As text `org`, `persona:<id>`, `person:<id>` or `replies:<privacy>[:<persona>]`.
 /// A joint scope has several personas, joined by `+`.
@@ -117,7 +118,28 @@ pub enum Home {
     Post(PostId),
 }
 
+/// Stands in for more personas than a scope can name. No persona has this id, so nobody is granted it.
+pub(crate) const MANY: PersonaId = PersonaId::new(uuid::Uuid::max());
+
 impl Scope {
+    /// Whether its records have more owners than a scope can name. Who sees one follows from [`Scope::for_member`].
+    pub fn is_of_many(self) -> bool {
+        self.personas() == [MANY]
+    }
+
+    /// The scope that decides whether `member` sees or changes `record`, which is stored in this one.
+    #[must_use]
+    pub fn for_member(self, member: &Member, record: &Record) -> Self {
+        record.owners().filter(|_| self.is_of_many()).map_or(self, |owners| owners.scope_for(member))
+    }
+
+    /// Version 0.4 shared what has too many owners. Its logs are replayed that way.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn in_0_4(self) -> Self {
+        if self.is_of_many() { Self::of_all(&[], self.privacy()) } else { self }
+    }
+
     pub const fn is_of_replies(self) -> bool {
         self.privacy().is_some()
     }

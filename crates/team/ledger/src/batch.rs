@@ -283,9 +283,7 @@ impl Batch {
             self.summed.insert(old.scope);
             self.exits.insert((old.scope, old.key), ExitRow { scope: old.scope, key: old.key, q: seq });
         }
-        let scopes: Vec<String> = self.rows.values().map(|row| row.scope.to_string()).collect();
-        let result =
-            result_hash(self.rows.values().zip(&scopes).map(|(row, scope)| (row.key, scope.as_str(), &row.hash)));
+        let result = hash_of(&self.rows);
         let id = self.head.chain.0.first_chunk().copied().map(Uuid::from_bytes).ok_or(StoreError::Damaged)?;
         let sealed =
             Sealed::witnessed(id, context.now, Witnessed::Erased { erasure }).map_err(|_| StoreError::Damaged)?;
@@ -365,9 +363,11 @@ impl Batch {
         if self.sums.is_none() {
             self.sums = Some(tx.sums().await?.into_iter().collect());
         }
-        let names: Vec<(Key, String)> = rows.iter().map(|(key, row)| (*key, row.scope.to_string())).collect();
-        let result =
-            result_hash(names.iter().zip(rows.values()).map(|((key, scope), row)| (*key, scope.as_str(), &row.hash)));
+        let mut result = hash_of(&rows);
+        if self.expected.is_some_and(|expected| expected != result) {
+            rows.values_mut().for_each(|row| row.scope = row.scope.in_0_4());
+            result = hash_of(&rows);
+        }
         if self.expected.is_some_and(|expected| expected != result) {
             return Ok(Err(Some(Reject::NotFound)));
         }
@@ -462,6 +462,11 @@ impl Batch {
         };
         (head, write, kept)
     }
+}
+
+fn hash_of(rows: &BTreeMap<Key, StoredRow>) -> Digest {
+    let scopes: Vec<String> = rows.values().map(|row| row.scope.to_string()).collect();
+    result_hash(rows.values().zip(&scopes).map(|(row, scope)| (row.key, scope.as_str(), &row.hash)))
 }
 
 /// What the rules ask for next of a mutation; nothing if they can decide.

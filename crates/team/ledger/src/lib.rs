@@ -48,3 +48,4 @@ pub use error::StoreError;
 pub use hub::Hub;
 pub use ledger::{Admitted, Ledger};
 pub use outside::{Asking, InReview};
+pub use owners::OwnersStamp;

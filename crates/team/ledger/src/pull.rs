@@ -7,7 +7,7 @@ use domain::team::{Member, OwnRole, Personas, Role};
 use domain::{Key, Record, Scope};
 use serde_json::value::RawValue;
 use wire::Fault;
-use wire::hash::Digest16;
+use wire::hash::{Digest16, row_sum};
 use wire::pull::{Exit, PAGE_BYTES, PAGE_MAX, Pull, PullReply, RESULTS_MAX, Row};
 use wire::push::{Base, Outcome, REPLIES_VERSION};
 
@@ -140,12 +140,25 @@ async fn page(
         Some(row) => row.last_n,
         None => 0,
     };
-    let (replies, others): (Vec<_>, Vec<_>) =
-        tx.sums().await?.into_iter().partition(|(scope, _)| scope.is_of_replies());
+    let mut all = tx.sums().await?;
+    all.retain(|(scope, _)| version >= REPLIES_VERSION || !scope.is_of_replies());
+    let is_filtered = |scope: Scope| scope.is_of_many() && !member.holds_all();
+    let filtered = all.iter().filter(|(scope, sum)| is_filtered(*scope) && sum.rows > 0);
+    let filtered = Vec::from_iter(filtered.map(|(scope, _)| (*scope, Place::START.rows())));
+    let (replies, others): (Vec<_>, Vec<_>) = all.into_iter().partition(|(scope, _)| scope.is_of_replies());
+    let roles = if replies.is_empty() { Vec::new() } else { own_roles(tx, organisation, &member).await? };
     let mut held = held(&member, others);
-    if version >= REPLIES_VERSION && !replies.is_empty() {
-        let roles = own_roles(tx, organisation, &member).await?;
-        held.extend(replies.into_iter().filter(|(scope, _)| member.holds_with(*scope, &roles)));
+    held.extend(replies.into_iter().filter(|(scope, _)| member.holds_with(*scope, &roles)));
+    let (mut names, mut visible) = (Names::of(&member), BTreeSet::new());
+    if !filtered.is_empty() {
+        for row in tx.rows_after(&filtered, Page::ALL).await? {
+            if member.holds_with(row.scope.for_member(&member, &row.record()?), &roles) {
+                let part = held.entry(row.scope).or_default();
+                part.sum = part.sum.wrapping_add(row_sum(row.key, row.q, &row.hash));
+                visible.insert((row.scope, row.key));
+            }
+        }
+        names = names.seeing(&visible);
     }
     let cursor = match &pull.cursor {
         Some(text) => Cursor::decode(text)?,
@@ -165,7 +178,6 @@ async fn page(
     if !on_chain(tx, Base { seq: cursor.seq, chain: cursor.chain }).await? {
         return Err(Fault::HistoryDiverged);
     }
-    let names = Names::of(&member);
     let scopes: BTreeSet<Scope> = held.keys().map(|scope| names.name(*scope)).collect();
     let places: BTreeMap<Scope, Place> = scopes.iter().map(|scope| (*scope, cursor.place(*scope))).collect();
     if scopes.iter().any(|scope| cursor.is_behind(*scope, head.floor)) {
@@ -196,6 +208,8 @@ async fn page(
     let (mut rows, mut exits) = (Vec::new(), Vec::new());
     for item in items {
         match item {
+            Item::Exit(exit) if is_filtered(exit.scope) => {}
+            Item::Row(row) if is_filtered(row.scope) && !visible.contains(&(row.scope, row.key)) => {}
             // the row may have moved to a scope of the same name under this number, and the exit must not remove it there
             Item::Exit(ExitRow { scope: scope @ Scope::Joint(_), key, q }) => {
                 exits.push(Exit { key, scope: names.name(scope), q: q.saturating_sub(1) })

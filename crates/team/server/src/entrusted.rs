@@ -74,11 +74,11 @@ pub(crate) async fn put(
     }
     let publisher = PublisherId::new(asked.publisher);
     let known = membership.organisation.publishers.iter().find(|known| known.id == publisher).ok_or(Code::NotFound)?;
-    let scope = scope_of(&app, org, account).await?;
-    if !membership.changes(scope) {
+    if !membership.changes(scope_of(&app, &membership, account).await?) {
         return Err(Code::NotFound.into());
     }
-    if !Membership::required(&app, org, known.person).await?.sees(scope) {
+    let receiver = Membership::required(&app, org, known.person).await?;
+    if !receiver.sees(scope_of(&app, &receiver, account).await?) {
         return Err(Error::with(
             Code::Forbidden,
             "The member who runs this publisher doesn't have the account's persona.",
@@ -94,9 +94,9 @@ pub(crate) async fn put(
 }
 
 /// A login can arrive before its account, which no persona lists yet.
-async fn scope_of(app: &App, org: OrganisationId, account: AccountId) -> Result<Scope, Error> {
-    Ok(match records(app, org, &[Key::Account(account)]).await?.pop() {
-        Some(Record::Account(account)) => account.scope(),
+async fn scope_of(app: &App, membership: &Membership, account: AccountId) -> Result<Scope, Error> {
+    Ok(match records(app, membership.id(), &[Key::Account(account)]).await?.pop() {
+        Some(Record::Account(account)) => account.owners.scope_for(&membership.member),
         _ => Scope::Organisation,
     })
 }
@@ -128,7 +128,7 @@ pub(crate) async fn list(
     drop(tx);
     let mut entrusted = Vec::new();
     for login in waiting {
-        if membership.sees(scope_of(&app, org, AccountId::new(login.account)).await?) {
+        if membership.sees(scope_of(&app, &membership, AccountId::new(login.account)).await?) {
             entrusted.push(login);
         }
     }

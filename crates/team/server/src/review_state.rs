@@ -3,10 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use domain::account::Account;
-use domain::approval::{Approval, Case, Reach};
+use domain::approval::{Approval, Case, Chain, Reach};
 use domain::id::{JobId, OrganisationId, PersonId, PostId};
 use domain::job::Job;
 use domain::post::Post;
+use domain::shown::FileTexts;
 use domain::team::{Member, Organisation, Right};
 use domain::{Key, Record, Scope};
 use jiff::Timestamp;
@@ -25,6 +26,7 @@ pub(crate) struct ReviewState {
     jobs: BTreeMap<JobId, Job>,
     /// The posts' accounts and the chains' personas.
     covered: Vec<Record>,
+    files: FileTexts,
     now: Timestamp,
 }
 
@@ -46,16 +48,20 @@ impl ReviewState {
         keys.extend(
             organisation.chains.iter().flat_map(|chain| &chain.text.covers.personas).copied().map(Key::Persona),
         );
-        let (mut jobs, mut covered) = (BTreeMap::new(), Vec::new());
+        if organisation.chains.iter().any(Chain::looks_for_words) {
+            keys.extend(posts.iter().flat_map(|post| FileTexts::keys(&post.draft)));
+        }
+        let (mut jobs, mut covered, mut texts) = (BTreeMap::new(), Vec::new(), Vec::new());
         for record in records(app, org, &Vec::from_iter(keys)).await? {
             match record {
                 Record::Job(job) => drop(jobs.insert(job.id, job)),
+                Record::Document(document) => texts.push(document),
                 other => covered.push(other),
             }
         }
         let member = |record| if let Record::Member(member) = record { Some(member) } else { None };
         let members = of_kind(app, org, Key::Member(PersonId::new(Uuid::nil())), usize::MAX, member).await?;
-        Ok(Self { organisation, members, posts, jobs, covered, now: app.clock.now() })
+        Ok(Self { organisation, members, posts, jobs, covered, files: FileTexts::read(&texts), now: app.clock.now() })
     }
 
     pub(crate) fn deliveries(&self, post: &Post) -> Vec<(&Account, &Job)> {
@@ -69,7 +75,7 @@ impl ReviewState {
     /// Whether the member may hold it or mark it as posted. A post of several personas takes all its accounts.
     pub(crate) fn may_change(&self, member: &Member, post: &Post) -> bool {
         let writes = |scope: Scope| member.holds(scope) && !member.only_sees(scope);
-        let has_accounts = || self.deliveries(post).iter().all(|(account, _)| writes(account.scope()));
+        let has_accounts = || self.deliveries(post).iter().all(|(account, _)| writes(account.owners.scope_for(member)));
         member.may(Right::Content, &self.organisation.roles)
             && writes(post.scope())
             && (!matches!(post.scope(), Scope::Joint(_)) || has_accounts())
@@ -107,6 +113,6 @@ impl ReviewState {
             }
         }
         let members: BTreeMap<PersonId, &Member> = self.members.iter().map(|member| (member.person, member)).collect();
-        read(&Case::of(&self.organisation.chains, post, &reach, &members, self.now))
+        read(&Case::of(&self.organisation.chains, post, &reach, &members, self.now).showing(&self.files))
     }
 }

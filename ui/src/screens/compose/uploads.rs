@@ -163,7 +163,7 @@ async fn take_video(id: u64, file: File, sheet: Rc<Sheet>, known: Callback<Media
     STOPS.with(|stops| stops.borrow_mut().remove(&id));
     let added = match read {
         // one that is in the library is described already
-        Ok(read) if read.known.is_some() => call(GetMedia { media: read.media.id }).await.map(|found| found.media),
+        Ok(read) if read.known.is_some() => described(&sheet, read.media.id).await,
         Ok(read) => {
             let add = AddMedia { media: vec![read.media.id], folder: String::new() };
             call_for(persona, add).await.map(|_| read.media)
@@ -269,6 +269,13 @@ pub fn reencode(
     });
 }
 
+/// A file as the post's persona describes it.
+async fn described(sheet: &Sheet, media: MediaId) -> Result<Media, contract::ApiError> {
+    let persona = sheet.pipeline().draft().persona;
+    let found = if persona.is_some() { call_for(persona, GetMedia { media }) } else { call(GetMedia { media }) };
+    Ok(found.await?.media)
+}
+
 /// Puts files of the library into a part, each with the description that it has there.
 pub fn from_library(
     media: Vec<MediaId>,
@@ -279,8 +286,8 @@ pub fn from_library(
 ) {
     spawn_local(async move {
         for media in media {
-            match call(GetMedia { media }).await {
-                Ok(found) => insert(&sheet, (layer, part), found.media, &known),
+            match described(&sheet, media).await {
+                Ok(found) => insert(&sheet, (layer, part), found, &known),
                 Err(error) => toaster.fail(&error),
             }
         }

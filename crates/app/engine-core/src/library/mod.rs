@@ -1,5 +1,7 @@
 //! The media library: files come in, are described and filed, looked at and taken out.
 
+mod notes;
+
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::PoisonError;
 
@@ -14,7 +16,7 @@ use contract::program::Saved;
 use contract::replies::{GetReplyForm, ImportReplyImage};
 use contract::{ApiError, BadFile, Code};
 use domain::id::MediaId;
-use domain::media::{Fit, MadeFrom, Media, MediaEdit};
+use domain::media::{FileNotes, Fit, MadeFrom, Media, MediaEdit};
 use domain::owners::Owners;
 use domain::{Key, Mutation, Record, Reject};
 
@@ -72,7 +74,7 @@ impl Call {
     /// What is known under this hash, in the library or with posts alone.
     async fn media_of(&self, id: MediaId) -> Result<Option<Media>, ApiError> {
         match self.engine.store.record(Key::Media(id)).await.map_err(|error| storage(&error))? {
-            Some(Record::Media(media)) => Ok(Some(media)),
+            Some(Record::Media(media)) => Ok(self.engine.described(self.persona(), vec![media]).await?.pop()),
             _ => Ok(None),
         }
     }
@@ -106,11 +108,13 @@ async fn import_reply_image(call: &Call, command: ImportReplyImage) -> Result<Im
 
 async fn import(call: &Call, image: ImportImage, owners: Owners) -> Result<ImageTaken, ApiError> {
     let Taken { media, first_only, .. } = call.take_in(image.name, image.data, false).await?;
-    let id = media.id;
+    let (id, persona) = (media.id, owners.personas.first().copied());
     call.engine.mutate(Mutation::AddMedia { media: Media { owners, ..media } }).await?;
     // one that was there before is described already
     match call.engine.record(Key::Media(id)).await? {
-        Record::Media(media) => Ok(ImageTaken { media, first_only }),
+        Record::Media(media) => {
+            Ok(ImageTaken { media: call.engine.described_only_by(persona, media).await?, first_only })
+        }
         _ => Err(Reject::NotFound.into()),
     }
 }
@@ -223,6 +227,10 @@ async fn fit_image(call: &Call, command: FitImage) -> Result<ImageFitted, ApiErr
 #[handler]
 async fn edit_media(call: &Call, command: EditMedia) -> Result<Saved, ApiError> {
     let EditMedia { media, text, base } = command;
+    let (media, base) = match call.own_notes(&[media]).await?.remove(&media) {
+        Some(notes) => (notes.alias(), base.or(Some(notes.text))),
+        None => (media, base),
+    };
     let base = base.map(|base| (media, base)).into_iter().collect();
     call.saved(Mutation::EditMedia { edits: vec![MediaEdit { media, text }], base }).await
 }
@@ -230,6 +238,8 @@ async fn edit_media(call: &Call, command: EditMedia) -> Result<Saved, ApiError> 
 #[handler]
 async fn file_media(call: &Call, command: FileMedia) -> Result<Saved, ApiError> {
     let FileMedia { media, folder, tag } = command;
+    let notes = call.own_notes(&media).await?;
+    let media = media.into_iter().map(|id| notes.get(&id).map_or(id, FileNotes::alias)).collect();
     call.saved(Mutation::FileMedia { media, folder, tag }).await
 }
 
@@ -260,10 +270,10 @@ async fn delete_media(call: &Call, command: DeleteMedia) -> Result<MediaDeleted,
 
 #[handler]
 async fn get_media(call: &Call, command: GetMedia) -> Result<MediaView, ApiError> {
-    let media = call.shelved(command.media).await?.ok_or(Reject::NotFound)?;
+    let media = call.media_of(command.media).await?.filter(|media| !media.deleted).ok_or(Reject::NotFound)?;
     let posts = call.engine.store.posts_with(media.id, MediaView::USES_MAX).await;
-    let posts = posts.map_err(|error| storage(&error))?.into_iter();
-    let uses = posts.map(|using| MediaUse {
+    let posts = call.with_own_posts(posts.map_err(|error| storage(&error))?, |using| using.post).await?;
+    let uses = posts.into_iter().map(|using| MediaUse {
         post: using.post,
         title: using.title,
         status: using.status,
@@ -274,7 +284,7 @@ async fn get_media(call: &Call, command: GetMedia) -> Result<MediaView, ApiError
         None => None,
     };
     let versions = call.engine.store.made_of(media.id, MediaView::USES_MAX).await;
-    let versions = versions.map_err(|error| storage(&error))?;
+    let versions = call.engine.described(call.persona(), versions.map_err(|error| storage(&error))?).await?;
     Ok(MediaView { uses: uses.collect(), made_from, versions, media })
 }
 
@@ -291,6 +301,7 @@ async fn list_media(call: &Call, command: ListMedia) -> Result<MediaList, ApiErr
     let store = &call.engine.store;
     let mut all = store.library().await.map_err(|error| storage(&error))?;
     all.retain(|media| call.shows(None, &media.owners));
+    let mut all = call.engine.described(call.persona(), all).await?;
     // what was made of an image that is there stands with it; one whose image is gone stands for itself
     let there: BTreeSet<MediaId> = all.iter().map(|media| media.id).collect();
     all.retain(|media| match media.made_from {

@@ -23,7 +23,7 @@ impl Call {
             return Err(Reject::NotFound.into());
         };
         let video = media.video.ok_or_else(|| ApiError::new(Code::BadRequest, "This file isn't a video."))?;
-        Ok((media, video))
+        Ok((self.engine.described_only_by(self.persona(), media).await?, video))
     }
 
     pub(super) async fn subtitles(&self, video: MediaId) -> Result<Subtitles, ApiError> {

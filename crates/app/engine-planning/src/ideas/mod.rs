@@ -124,7 +124,9 @@ pub async fn idea_draft(call: &Call, idea: &Idea, persona: Option<PersonaId>) ->
         && let Some(Record::Media(media)) =
             engine.store.record(Key::Media(photo)).await.map_err(|error| storage(&error))?
     {
-        part.images.push(Image { media: photo, alt: media.alt });
+        let owner = persona.or(call.persona()).or(idea.owners.personas.first().copied());
+        let alt = engine.described_only_by(owner, media).await?.alt;
+        part.images.push(Image { media: photo, alt });
     }
     let personas = engine.store.personas().await.map_err(|error| storage(&error))?;
     let owner = personas.iter().find(|persona| !persona.deleted && idea.owners.personas.contains(&persona.id));

@@ -1,5 +1,7 @@
 //! The media library.
 
+pub(super) mod notes;
+
 use super::owners::of_added_file;
 use super::{Context, Decided, View, bounded, bounded_count};
 use crate::id::MediaId;
@@ -57,20 +59,17 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
             several(set, edits.iter().map(|edit| edit.media))?;
             bounded_count(Field::Files, base.len(), Media::TOGETHER_MAX)?;
             base.values().try_for_each(bounds)?;
-            let written = |edit: &MediaEdit| -> Decided<Record> {
-                let old = living(set, edit.media)?.clone();
-                let text = edited(&old.text(), &edit.text, base.get(&edit.media))?;
-                Ok(Record::Media(old.with(text)))
+            notes::load(set, edits.iter().map(|edit| edit.media))?;
+            let written = |edit: &MediaEdit| {
+                let base = base.get(&edit.media);
+                notes::change(set, edit.media, base, |old| edited(&old, &edit.text, base))
             };
             edits.iter().map(written).collect()
         }
         Mutation::FileMedia { media, folder, tag } => {
             several(set, media.iter().copied())?;
-            let written = |id: &MediaId| -> Decided<Record> {
-                let old = living(set, *id)?.clone();
-                let text = filed(old.text(), folder.as_ref(), tag.as_ref())?;
-                Ok(Record::Media(old.with(text)))
-            };
+            notes::load(set, media.iter().copied())?;
+            let written = |id: &MediaId| notes::change(set, *id, None, |old| filed(old, folder.as_ref(), tag.as_ref()));
             media.iter().map(written).collect()
         }
         Mutation::DeleteMedia { media } => {

@@ -12,7 +12,7 @@ use crate::document::subtitles::Subtitles;
 use crate::id::{MediaId, PersonaId};
 use crate::mutation::Mutation;
 use crate::owners::{
-    Assignment, Assignments, Links, Owners, Ownership, TOGETHER_MAX, Update, account_personas, sorted,
+    Assignment, Assignments, Links, Owners, Ownership, TOGETHER_MAX, Update, account_personas, prefer, sorted,
 };
 use crate::post::{Post, PostStatus};
 use crate::record::{Key, Record, WorkingSet, WriteSet};
@@ -51,7 +51,20 @@ fn inherit(view: View<'_>, writes: &[Record], links: &Links, owners: &Owners) ->
     view.need(links.sources.iter().copied().filter(|key| !matches!(key, Key::Persona(_))))?;
     let inherited =
         links.sources.iter().map(|source| personas_of(view, writes, *source)).collect::<Decided<Vec<_>>>()?;
-    Ok(links.personas(owners, inherited.into_iter().flatten()))
+    let personas = links.personas(owners, inherited.into_iter().flatten());
+    if personas.len() <= Joint::PERSONAS_MAX || !view.is_after_0_4() {
+        return Ok(personas);
+    }
+    // the writer must be among those who see it
+    let own =
+        owners.personas.iter().chain(&personas).find(|one| personas.contains(one) && view.writes_for(&[**one]).is_ok());
+    let preferred = Vec::from_iter(own.into_iter().chain(&owners.personas).copied());
+    Ok(prefer(personas, &preferred))
+}
+
+/// [`Owners::scope_for`], by the rules that apply.
+pub(super) fn scope_for(view: View<'_>, owners: &Owners, member: &Member) -> Scope {
+    if view.is_after_0_4() { owners.scope_for(member) } else { owners.inclusive_scope().in_0_4() }
 }
 
 fn same_sources(old: Option<&Record>, links: &Links) -> bool {
@@ -133,7 +146,9 @@ pub(super) fn of_added_file(view: View<'_>, known: Option<&Owners>, wanted: &Own
         return Ok(owners);
     };
     let mut added = wanted.personas.clone();
-    if added.is_empty() && !view.actor().is_none_or(|actor| actor.holds(known.inclusive_scope().without_privacy())) {
+    if added.is_empty()
+        && !view.actor().is_none_or(|actor| actor.holds(scope_for(view, known, actor).without_privacy()))
+    {
         added = view.own_personas();
     }
     let mut owners = known.clone();
@@ -148,7 +163,8 @@ pub(super) fn consequences(view: View<'_>, mutation: &Mutation, writes: &[Record
     if !applies(view, mutation) {
         return Ok(WriteSet::new());
     }
-    let (accounts, files) = (accounts(view.whole(), writes)?, files(view, writes)?);
+    let (accounts, mut files) = (accounts(view.whole(), writes)?, files(view, writes)?);
+    files.extend(super::library::notes::separate(view, mutation, writes)?);
     let subtitles = subtitles(view.whole(), writes.iter().chain(&files))?;
     Ok([accounts, files, subtitles].concat())
 }
@@ -157,7 +173,7 @@ fn subtitles<'a>(view: View<'_>, writes: impl Iterator<Item = &'a Record>) -> De
     let mut moved = BTreeMap::new();
     for record in writes {
         if let Record::Media(media) = record
-            && media.kind.is_video()
+            && (media.kind.is_video() || view.is_after_0_4())
             && let Some(old) = view.find(record.key())?.and_then(Record::owners)
             && old.followed() != media.owners.followed()
         {

@@ -238,7 +238,8 @@ fn publishing(
             let chosen = publishers.iter_mut().find(|known| known.id == *publisher).ok_or(Reject::NotFound)?;
             set.writes_for(&known.owners.personas)?;
             // the publisher gets the login, and could see none of the account's posts
-            if !known.owners.personas.is_empty() && !set.member(chosen.person)?.holds(known.scope()) {
+            let sees = |member: &Member| member.holds(super::owners::scope_for(set, &known.owners, member));
+            if !known.owners.personas.is_empty() && !sees(set.member(chosen.person)?) {
                 return Err(Reject::AccountOutOfReach { account: *account }.into());
             }
             chosen.accounts.insert(*account);

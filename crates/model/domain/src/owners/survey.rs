@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Links, Owners, Ownership, TOGETHER_MAX, Update, Updates, account_personas, sorted};
+use super::{Links, Owners, Ownership, TOGETHER_MAX, Update, Updates, account_personas, prefer, sorted};
 use crate::document::Kind;
 use crate::id::{AccountId, MediaId, PersonaId};
 use crate::mutation::Mutation;
 use crate::people::Persona;
 use crate::record::{Key, Record};
-use crate::scope::Scope;
+use crate::scope::{Home, Scope};
 
 /// Changes whenever an account's personas do, which is when a [`Survey`] is due.
 pub fn fingerprint(personas: &[Persona], accounts: impl IntoIterator<Item = AccountId>) -> String {
@@ -60,6 +60,14 @@ impl Survey {
         self.misplaced.insert(Key::Persona(persona));
     }
 
+    /// As [`Survey::add`], for a record that is stored in `scope`. If an earlier version shared it, it is moved.
+    pub fn add_stored(&mut self, record: Record, scope: Scope) {
+        if scope.personas().is_empty() && matches!(record.home(), Home::Scope(home) if home != scope) {
+            self.misplaced.insert(record.key());
+        }
+        self.add(record);
+    }
+
     /// The mutations that correct the stored owners; none if they are right.
     pub fn finish(self) -> Vec<Mutation> {
         let mut owners = self.stored.clone();
@@ -84,9 +92,10 @@ impl Survey {
             owners.extend(video.map(|video| (*key, video)));
         }
 
-        let moved =
-            self.misplaced.into_iter().map(|key| Update { key, from: Owners::default(), to: Owners::default() });
-        let changed = self.stored.into_iter().zip(owners.into_values()).filter(|((_, from), to)| from != to);
+        let personas = self.misplaced.iter().copied().filter(|key| matches!(key, Key::Persona(_)));
+        let moved = personas.map(|key| Update { key, from: Owners::default(), to: Owners::default() });
+        let all = self.stored.into_iter().zip(owners.into_values());
+        let changed = all.filter(|((key, from), to)| from != to || self.misplaced.contains(key));
         batches(moved.chain(changed.map(|((key, from), to)| Update { key, from, to })))
     }
 
@@ -103,7 +112,7 @@ impl Survey {
         // a person's choice stands, and taking an account from its last persona doesn't share its history
         let chosen = links.ownership == Ownership::Assigned && !stored.personas.is_empty();
         if !chosen && !inherited.is_empty() {
-            owners.personas = links.personas(stored, inherited);
+            owners.personas = prefer(links.personas(stored, inherited), &stored.personas);
         }
     }
 

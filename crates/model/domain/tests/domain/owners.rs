@@ -9,7 +9,7 @@ use domain::document::idea_photo::IdeaPhoto;
 use domain::document::subtitles::Subtitles;
 use domain::id::{DocumentId, IdeaId, MediaId, PersonaId, PostId, RoleId};
 use domain::idea::{Board, IdeaText};
-use domain::media::Media;
+use domain::media::{FileNotes, Media, MediaEdit, MediaText};
 use domain::network::Network;
 use domain::owners::{Assignment, Assignments, Survey};
 use domain::people::PersonaText;
@@ -194,6 +194,44 @@ fn what_a_limited_member_adds_is_their_clients() {
     assert_eq!([Key::Idea(IDEA), file(7), Key::Post(POST)].map(|key| owners(&office, key)), [[GYM]; 3]);
     office.done(DAN, &add_file(7, Owners::default()));
     assert_eq!(owners(&office, file(7)), [CAFE, GYM], "both have the same stock photo");
+}
+
+#[test]
+fn an_edit_that_was_made_before_a_file_had_two_clients_stays_its_writers() {
+    let (mut office, media) = (agency(Edition::Current), MediaId::of(&[7]));
+    let text = |alt: &str| MediaText { name: "logo.png".into(), alt: alt.into(), ..MediaText::default() };
+    let edit = |from, to| Mutation::EditMedia {
+        edits: vec![MediaEdit { media, text: text(to) }],
+        base: [(media, text(from))].into(),
+    };
+    office.done(EVE, &add_file(7, Owners::default()));
+    office.done(EVE, &edit("", "Gym"));
+    office.done(DAN, &add_file(7, Owners::default()));
+    office.done(DAN, &edit("", "Café"));
+    office.done(ADA, &edit("Gym", "The gym"));
+    let notes =
+        |client| FileNotes::of(office.set.get(FileNotes::key(media, persona(client))).unwrap().unwrap()).unwrap();
+    let (cafe, gym) = (notes(CAFE), notes(GYM));
+    assert_eq!([cafe.text.alt.as_str(), gym.text.alt.as_str()], ["Café", "The gym"]);
+    assert!(
+        matches!(office.set.get(file(7)), Some(Some(Record::Media(record))) if record.text() == MediaText::neutral(record.kind))
+    );
+    let foreign = Mutation::FileMedia { media: vec![gym.alias()], folder: None, tag: Some("mine".into()) };
+    assert_eq!(office.ask(DAN, &foreign), Err(Reject::NotFound));
+}
+
+#[test]
+fn a_survey_hides_an_account_that_version_0_4_shared_for_its_many_personas() {
+    let (mut office, account) = (agency(Edition::Current), Key::Account(account_id(GYM)));
+    for branch in 50..58 {
+        office.done(ADA, &Mutation::AddPersona { persona: persona(branch), text: listing(&[GYM]) });
+    }
+    assert!(scope(&office, account).is_of_many());
+    let mut survey = Survey::default();
+    office.set.iter().for_each(|record| survey.add_stored(record.clone(), scope(&office, record.key()).in_0_4()));
+    let updates = survey.finish();
+    let [Mutation::UpdateOwners(updates)] = updates.as_slice() else { panic!("{updates:?}") };
+    assert_eq!(Vec::from_iter(updates.items.iter().map(|update| update.key)), [account]);
 }
 
 #[test]

@@ -64,3 +64,20 @@ async fn a_post_follows_its_account_between_personas(mut desk: Desk) {
     desk.ledger.update_owners(desk.org, noon()).await.unwrap();
     assert_eq!(desk.head().await.seq, lines, "nothing is left to update");
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_paced_update_rests_after_each_batch() {
+    let (mut desk, account) = (crate::desk::memory().await.unwrap(), AccountId::new(fresh()));
+    desk.does(&Mutation::ConnectAccount { account: bluesky(account) }).await;
+    let draft = Draft { targets: vec![Target { account, variant: None }], ..draft("News", None) };
+    for _ in 0..=domain::owners::TOGETHER_MAX {
+        desk.does(&Mutation::CreatePost { post: post(), draft: draft.clone() }).await;
+    }
+    let text = PersonaText { name: "Client".into(), accounts: vec![account], ..PersonaText::default() };
+    let before = desk.does(&Mutation::AddPersona { persona: persona(GYM), text }).await;
+    let mut updating = Box::pin(desk.ledger.update_owners_paced(desk.org, noon()));
+    assert!(tokio::time::timeout(std::time::Duration::from_millis(200), &mut updating).await.is_err());
+    assert_eq!(desk.head().await.seq, before + 1);
+    updating.await.unwrap();
+    assert_eq!(desk.head().await.seq, before + 2);
+}

@@ -73,7 +73,8 @@ async fn check(app: &App, org: OrganisationId, senders: &[Sender], now: i64, was
         people.insert(publisher.person);
         for person in people {
             let Some(membership) = Membership::of(app, org, person).await? else { continue };
-            let visible = accounts.iter().filter(|account| membership.sees(account.scope()));
+            let visible =
+                accounts.iter().filter(|account| membership.sees(account.owners.scope_for(&membership.member)));
             let mut alerts: Vec<(String, Alert)> = visible.filter_map(|account| of_login(account, now)).collect();
             alerts.extend(of_publisher(publisher, session.as_ref(), sender.seen_at, is_silent, now));
             for (subject, alert) in alerts {

@@ -86,7 +86,7 @@ fn recipients(state: &ReviewState, subscribers: &Subscribers, post: &Post, accou
     let may_post = state.members.iter().filter(|member| {
         member.is_active()
             && state.may_change(member, post)
-            && member.holds(account.scope())
+            && member.holds(account.owners.scope_for(member))
             && subscribers.has(member.person)
     });
     let scheduler = post.sign_off.as_ref().map(|sign_off| sign_off.by);

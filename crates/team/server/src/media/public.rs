@@ -59,7 +59,8 @@ impl Grant {
         let membership = Membership::required(app, self.org, self.person).await?;
         match visible(app, &membership, &self.file).await? {
             Some(media) if media.deleted => Err(Code::NotFound.into()),
-            media => Ok(membership.may(Right::Delivery) && media.is_none_or(|media| membership.changes(media.scope()))),
+            media => Ok(membership.may(Right::Delivery)
+                && media.is_none_or(|media| membership.changes(media.owners.scope_for(&membership.member)))),
         }
     }
 }

@@ -4,12 +4,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use domain::Record;
 use domain::id::OrganisationId;
+use ledger::OwnersStamp;
 use tokio::sync::Mutex;
 use uuid::Uuid;
-use wire::Fault;
-use wire::hash::Kind;
 use wire::push::Push;
 
 use super::refused;
@@ -22,7 +20,9 @@ use crate::rest::caller::stored;
 const DUE: &str = "due";
 /// How often the job looks for updates that no request made.
 const EVERY: Duration = Duration::from_secs(10);
-/// How long a push waits for the update that it caused.
+/// An organisation with more rows is updated in the background: the computer that pushes can't publish while it waits.
+const SMALL: u64 = 500;
+/// How long a push waits for the update of a small organisation.
 const PATIENCE: Duration = Duration::from_secs(5);
 const ATTEMPTS_AT_START: usize = 3;
 
@@ -40,7 +40,7 @@ impl Default for Locks {
 pub(crate) async fn before_serving(app: &App) -> Result<(), sqlx::Error> {
     for (org, stamp) in stamps(app).await? {
         for _ in 0..ATTEMPTS_AT_START {
-            if !stamp.starts_with(DUE) || try_update(app, org).await {
+            if !stamp.starts_with(DUE) || try_update(app, org, false).await {
                 break;
             }
         }
@@ -73,7 +73,7 @@ impl Watched {
             if *checked != head || stamps.get(&org).is_some_and(|stamp| stamp.starts_with(DUE)) {
                 *rounds = rounds.saturating_add(1);
                 // an update reads every row, so one that fails backs off
-                if (rounds.is_power_of_two() || rounds.is_multiple_of(32)) && try_update(app, org).await {
+                if (rounds.is_power_of_two() || rounds.is_multiple_of(32)) && try_update(app, org, true).await {
                     (*checked, *rounds) = (head, 0);
                 }
             }
@@ -89,7 +89,16 @@ pub(super) fn changes_personas(push: &Push) -> bool {
 
 /// The update goes on if it takes longer than the push can wait.
 pub(super) async fn after_push(app: App, org: OrganisationId) {
-    let _ = tokio::time::timeout(PATIENCE, tokio::spawn(async move { try_update(&app, org).await })).await;
+    let is_small = rows(&app, org).await.is_ok_and(|rows| rows <= SMALL);
+    let updating = tokio::spawn(async move { try_update(&app, org, !is_small).await });
+    if is_small {
+        let _ = tokio::time::timeout(PATIENCE, updating).await;
+    }
+}
+
+async fn rows(app: &App, org: OrganisationId) -> Result<u64, Error> {
+    let sums = app.ledger.store().read(org).await.map_err(stored)?.sums().await.map_err(stored)?;
+    Ok(sums.iter().map(|(_, sum)| sum.rows).sum())
 }
 
 /// Asks for an update although no persona may have changed. One that is already running doesn't count.
@@ -106,8 +115,8 @@ async fn stamps(app: &App) -> Result<BTreeMap<OrganisationId, String>, sqlx::Err
     Ok(rows.into_iter().map(|(org, stamp)| (OrganisationId::new(org), stamp)).collect())
 }
 
-async fn try_update(app: &App, org: OrganisationId) -> bool {
-    match Box::pin(update(app, org)).await {
+async fn try_update(app: &App, org: OrganisationId, paced: bool) -> bool {
+    match Box::pin(update(app, org, paced)).await {
         // an organisation that is being created or deleted has no ledger
         Err(error) if error.code != Code::NotFound => {
             tracing::error!(organisation = %org, error.code = ?error.code, "records weren't assigned to their personas; retrying");
@@ -117,31 +126,50 @@ async fn try_update(app: &App, org: OrganisationId) -> bool {
     }
 }
 
-async fn update(app: &App, org: OrganisationId) -> Result<(), Error> {
+async fn update(app: &App, org: OrganisationId, paced: bool) -> Result<(), Error> {
     let (lock, _) = app.owners.0.get_or_default(&org);
     let _running = lock.lock().await;
     let sql = "SELECT owners_stamp FROM founded WHERE organisation_id = $1";
     let found: Option<(String,)> = app.database.fetch_optional(sql, &[&org.uuid()]).await?;
     let (last,) = found.ok_or(Code::NotFound)?;
-    let stamp = current_stamp(app, org).await.map_err(|fault| refused(&fault))?;
+    let OwnersStamp { epoch, fingerprint, personas, accounts, .. } =
+        app.ledger.owners_stamp(org).await.map_err(|fault| refused(&fault))?;
+    let stamp = format!("{epoch} {fingerprint} {personas} {accounts}");
     if stamp == last {
         return Ok(());
     }
-    let mark = if last.starts_with(DUE) { last } else { mark_due(app, org).await? };
-    app.ledger.update_owners(org, app.clock.now()).await.map_err(|fault| refused(&fault))?;
+    let is_due = is_due(&last, &stamp);
+    let mark = if is_due && !last.starts_with(DUE) { mark_due(app, org).await? } else { last };
+    if is_due {
+        let updated = match paced {
+            true => app.ledger.update_owners_paced(org, app.clock.now()).await,
+            false => app.ledger.update_owners(org, app.clock.now()).await,
+        };
+        updated.map_err(|fault| refused(&fault))?;
+    }
     let sql = "UPDATE founded SET owners_stamp = $1 WHERE organisation_id = $2 AND owners_stamp = $3";
     app.database.execute_in(org, sql, &[&stamp, &org.uuid(), &mark]).await?;
     Ok(())
 }
 
-/// The fingerprint alone would miss a restored ledger, and a change that was undone after a post was written.
-async fn current_stamp(app: &App, org: OrganisationId) -> Result<String, Fault> {
-    let epoch = app.ledger.store().read(org).await?.head().epoch;
-    let mut edited = 0_i64;
-    for record in app.ledger.records_of_kind(org, Kind::Persona).await? {
-        if let Record::Persona(persona) = record {
-            edited = edited.max(persona.updated_at.as_microsecond());
-        }
+/// The fingerprint alone would miss a restored ledger, and an account that joined a persona, got a post and left again.
+/// A change to only a persona, such as its voice, or to only an account moves nothing.
+fn is_due(last: &str, stamp: &str) -> bool {
+    let same = Vec::from_iter(last.split(' ').zip(stamp.split(' ')).map(|(last, now)| last == now));
+    !matches!(same.as_slice(), [true, true, true, _] | [true, true, _, true])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_change_of_an_accounts_personas_costs_a_survey() {
+        let due = |last| is_due(last, "epoch print 8 9");
+        assert_eq!(["epoch print 7 9", "epoch print 8 7"].map(due), [false; 2]);
+        assert_eq!(
+            ["epoch print 7 7", "epoch other 8 9", "other print 8 9", "epoch 1 print", "due 1"].map(due),
+            [true; 5]
+        );
     }
-    Ok(format!("{epoch} {edited} {}", app.ledger.owners_fingerprint(org).await?))
 }

@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use domain::document::image_card::ImageCard;
 use domain::document::planned_draft::PlannedDraft;
+use domain::document::subtitles::Subtitles;
 use domain::id::{MediaId, OrganisationId, PersonId, PostId};
 use domain::job::Job;
-use domain::media::Media;
+use domain::media::{FileNotes, Media};
 use domain::post::Post;
-use domain::privacy::{Cause, ids_in};
+use domain::privacy::{Cause, Dependents, ids_in};
 use domain::{Key, Record};
 use ledger::store::{LogRow, StoredRow};
 use ledger::{BLANK, Rewrite, RowChange, StoreError};
@@ -109,32 +110,39 @@ async fn sort_posts(
     rules: &dyn Rules,
 ) -> Result<(BTreeSet<PostId>, BTreeSet<PostId>), StoreError> {
     let (mut removed, mut protected, mut pending) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
-    let mut edits = Vec::new();
-    each_row(app, org, |row, record| match record {
-        Record::Post(post) => {
-            if let Some(of) = &post.draft.edit_of {
-                edits.push((post.id, of.post));
-            } else if rules.removes_post(&post) {
-                removed.insert(post.id);
+    let (mut edits, mut live, mut dependents) = (Vec::new(), Vec::new(), Dependents::default());
+    each_row(app, org, |row, record| {
+        dependents.add(&record);
+        match record {
+            Record::Post(post) => {
+                if let Some(of) = &post.draft.edit_of {
+                    edits.push((post.id, of.post));
+                } else if rules.removes_post(&post) {
+                    removed.insert(post.id);
+                }
+                if !post.deleted && post.status.is_ahead() {
+                    pending.insert(post.id);
+                }
             }
-            if !post.deleted && post.status.is_ahead() {
-                pending.insert(post.id);
+            Record::Job(job) => {
+                if job.may_still_go_out() {
+                    pending.insert(job.post);
+                } else if rules.protects(&job) {
+                    protected.insert(job.post);
+                } else if job.is_live() {
+                    live.push((job.post, job.id));
+                }
             }
-        }
-        Record::Job(job) => {
-            if job.may_still_go_out() {
-                pending.insert(job.post);
-            } else if rules.protects(&job) {
-                protected.insert(job.post);
+            // a recurrence that goes on needs the posts that it lists
+            Record::Series(series) if !series.ended => {
+                protected.extend(ids_in(&row.data).filter_map(|id| id.parse::<PostId>().ok()))
             }
+            _ => {}
         }
-        // a recurrence that goes on needs the posts that it lists
-        Record::Series(series) if !series.ended => {
-            protected.extend(ids_in(&row.data).filter_map(|id| id.parse::<PostId>().ok()))
-        }
-        _ => {}
     })
     .await?;
+    live.retain(|(post, job)| removed.contains(post) && dependents.need(*post, *job));
+    protected.extend(live.into_iter().map(|(post, _)| post));
     removed.retain(|post| !protected.contains(post) && !pending.contains(post));
     // a post and its edits are removed together
     for (_, post) in edits.iter().filter(|(edit, _)| pending.contains(edit)) {
@@ -153,6 +161,7 @@ pub(super) async fn plan(app: &App, org: OrganisationId, rules: &dyn Rules) -> R
     let mut plan = Plan { since, posts, ..Plan::default() };
     let (mut used, mut unused) = (HashSet::<String>::new(), BTreeMap::<MediaId, StoredRow>::new());
     let (mut cards, mut in_library) = (Vec::<(StoredRow, ImageCard)>::new(), HashSet::<MediaId>::new());
+    let mut subtitles = Vec::<(StoredRow, MediaId)>::new();
     let hashes = |row: &StoredRow| ids_in(&row.data).filter(|id| id.len() == 64).map(str::to_owned).collect::<Vec<_>>();
     let decide = |plan: &mut Plan, row: &StoredRow, record: Record, pending: bool| {
         let record = match rules.record(row, record, pending) {
@@ -193,6 +202,12 @@ pub(super) async fn plan(app: &App, org: OrganisationId, rules: &dyn Rules) -> R
             (None, Record::Document(document)) if let Some(card) = document.read::<ImageCard>() => {
                 cards.push((row, card.text));
             }
+            (None, Record::Document(document))
+                if let Some(file) = document.read::<Subtitles>().and_then(|one| one.text.video) =>
+            {
+                subtitles.push((row, file));
+            }
+            (None, _) if let Some(notes) = FileNotes::of(&record) => subtitles.push((row, notes.file)),
             (None, _) => {
                 if let Record::Media(media) = &record {
                     in_library.insert(media.id);
@@ -228,6 +243,14 @@ pub(super) async fn plan(app: &App, org: OrganisationId, rules: &dyn Rules) -> R
         plan.ids.insert(file.to_string());
         plan.files.insert(file);
         plan.rows.push(RowChange { key: row.key, seen: row.hash, record: None });
+    }
+    for (row, file) in subtitles {
+        if plan.files.contains(&file) {
+            plan.ids.extend(FileNotes::of(&row.record()?).map(|notes| notes.alias().to_string()));
+            plan.rows.push(RowChange { key: row.key, seen: row.hash, record: None });
+        } else {
+            decide(&mut plan, &row, row.record()?, false);
+        }
     }
     // members last: an erasure that is interrupted finds the person's name there again
     plan.rows.sort_by_key(|change| matches!(change.key, Key::Member(_)));

@@ -178,7 +178,7 @@ pub(crate) async fn of_kind<T>(
     limit: usize,
     pick: fn(Record) -> Option<T>,
 ) -> Result<Vec<T>, Error> {
-    in_scopes(app, org, &|_| true, first, limit, pick).await
+    in_scopes(app, org, &|_| true, first, limit, &pick).await
 }
 
 /// As [`of_kind`], in the scopes that pass `keep`.
@@ -188,7 +188,7 @@ pub(super) async fn in_scopes<T>(
     keep: &(dyn Fn(Scope) -> bool + Sync),
     first: Key,
     limit: usize,
-    pick: fn(Record) -> Option<T>,
+    pick: &(dyn Fn(Record) -> Option<T> + Sync),
 ) -> Result<Vec<T>, Error> {
     const PAGE: Page = Page { rows: 100, bytes: 4 * 1024 * 1024 };
     let mut tx = app.ledger.store().read(org).await.map_err(stored)?;

@@ -9,6 +9,8 @@ use axum::extract::{DefaultBodyLimit, Request, State};
 use axum::response::Response;
 use bytes::Bytes;
 use domain::api::ApiScope;
+use domain::document::Write;
+use domain::document::subtitles::Subtitles;
 use domain::id::MediaId;
 use domain::media::{Media, MediaType};
 use domain::owners::Owners;
@@ -142,17 +144,18 @@ pub(crate) async fn list_media(
         Some(cursor) => cursor.parse().map_err(|_| bad_cursor())?,
         None => MediaId::from_digest([0; 32]),
     };
-    let listed = |record| match record {
-        Record::Media(media) if !media.deleted => Some(media),
+    let listed = |record| match membership.admit(record)? {
+        Record::Media(media) if !media.deleted && media.owners.shows_for(persona) => Some(media),
         _ => None,
     };
     let keep = |scope: Scope| {
         let is_wanted = persona.is_none_or(|id| scope.personas().is_empty() || scope.personas().contains(&id));
-        is_wanted && membership.sees(scope) && token_reads(&caller, scope)
+        (is_wanted || scope.is_of_many()) && membership.looks_into(scope) && token_reads(&caller, scope)
     };
-    let mut files = in_scopes(&app, membership.id(), &keep, Key::Media(after), limit + 1, listed).await?;
+    let mut files = in_scopes(&app, membership.id(), &keep, Key::Media(after), limit + 1, &listed).await?;
     let more = files.len() > limit;
     files.truncate(limit);
+    let files = membership.described(&app, persona, files).await?;
     let next_cursor = files.last().filter(|_| more).map(|last| last.id.to_string());
     Ok(axum::Json(MediaList {
         data: files.into_iter().map(|media| MediaFile::of(&membership, media)).collect(),
@@ -172,10 +175,8 @@ pub(crate) async fn get_media(
     Query(within): Query<InOrganization>,
 ) -> Result<axum::Json<MediaFile>, Error> {
     let membership = caller.choose(&app, within.organization_id).await?;
-    match membership.records(&app, &[Key::Media(id)]).await?.pop() {
-        Some(Record::Media(media)) if token_reads(&caller, media.scope()) => {
-            Ok(axum::Json(MediaFile::of(&membership, media)))
-        }
+    match membership.files(&app, None, &[Key::Media(id)]).await?.pop() {
+        Some(media) if token_reads(&caller, media.scope()) => Ok(axum::Json(MediaFile::of(&membership, media))),
         _ => Err(Code::NotFound.into()),
     }
 }
@@ -278,8 +279,16 @@ pub(crate) async fn add_upload(
         taken.await.map_err(|error| Error::internal("image", &error))??;
     let media =
         Media { width, height, frames, bytes: bytes.len() as u64, ..entry(app, MediaId::of(&bytes), kind, new) };
+    let words = (kind == MediaType::Srt).then(|| Subtitles::of_captions(media.id, &bytes));
     crate::media::store(app, membership.id(), caller.person(), (media.id, kind), bytes).await?;
-    add(app, caller, membership, media).await
+    let media = add(app, caller, membership, media).await?;
+    let id = Subtitles::id_of(media.id);
+    if let Some(words) = words
+        && membership.records(app, &[Key::Document(id)]).await?.is_empty()
+    {
+        write::apply(app, caller, membership.id(), &[Mutation::WriteDocument(Write::edit(id, &words, None))]).await?;
+    }
+    Ok(media)
 }
 
 /// A library entry without its dimensions.
@@ -306,12 +315,9 @@ fn entry(app: &App, id: MediaId, kind: MediaType, NewFile { name, alt, owners }:
 
 /// Call it after the bytes are stored, so that no desktop hears of a file that it can't fetch.
 async fn add(app: &App, caller: &Caller, membership: &Membership, media: Media) -> Result<Media, Error> {
-    let id = media.id;
+    let (id, persona) = (media.id, media.owners.personas.first().copied());
     write::apply(app, caller, membership.id(), &[Mutation::AddMedia { media }]).await?;
-    match membership.records(app, &[Key::Media(id)]).await?.pop() {
-        Some(Record::Media(media)) => Ok(media),
-        _ => Err(Code::NotFound.into()),
-    }
+    membership.files(app, persona, &[Key::Media(id)]).await?.pop().ok_or(Code::NotFound.into())
 }
 
 /// An upload in the form in which it is stored.

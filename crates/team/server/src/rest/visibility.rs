@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use domain::approval::Covers;
 use domain::id::{AccountId, PersonaId};
+use domain::media::{FileNotes, Media};
 use domain::people::Persona;
-use domain::{Key, Record, Scope};
+use domain::{Home, Key, Record, Scope};
 use ledger::store::StoredRow;
 use uuid::Uuid;
 
@@ -23,14 +24,60 @@ impl Membership {
         self.sees(scope) && !self.member.only_sees(scope)
     }
 
+    /// Whether the member may see some of a scope's records. [`Self::admit`] then decides for each.
+    pub(super) fn looks_into(&self, scope: Scope) -> bool {
+        scope.is_of_many() || self.sees(scope)
+    }
+
+    pub(super) fn admit(&self, record: Record) -> Option<Record> {
+        let is_hidden = matches!(record.home(), Home::Scope(scope) if scope.is_of_many() && !self.sees(scope.for_member(&self.member, &record)));
+        (!is_hidden).then_some(record)
+    }
+
+    /// The files with the notes of `persona`, or else of the member's first persona that has any.
+    pub(super) async fn described(
+        &self,
+        app: &App,
+        persona: Option<PersonaId>,
+        files: Vec<Media>,
+    ) -> Result<Vec<Media>, Error> {
+        let mut keys = Vec::new();
+        for file in &files {
+            let owners = file.owners.personas.iter().filter(|owner| persona.is_none_or(|persona| persona == **owner));
+            keys.extend(owners.map(|owner| FileNotes::key(file.id, *owner)));
+        }
+        let mut notes = Vec::new();
+        for keys in keys.chunks(500) {
+            notes.extend(self.records(app, keys).await?.iter().filter_map(FileNotes::of));
+        }
+        let describe = |file: Media| match notes.iter().filter(|one| one.file == file.id).min_by_key(|one| one.persona)
+        {
+            Some(own) => file.with(own.text.clone()),
+            None => file,
+        };
+        Ok(files.into_iter().map(describe).collect())
+    }
+
+    /// Those of the files that the member sees, [described](Self::described).
+    pub(super) async fn files(&self, app: &App, persona: Option<PersonaId>, keys: &[Key]) -> Result<Vec<Media>, Error> {
+        let records = self.records(app, keys).await?.into_iter();
+        let files = Vec::from_iter(
+            records.filter_map(|record| if let Record::Media(media) = record { Some(media) } else { None }),
+        );
+        self.described(app, persona, files).await
+    }
+
     pub(crate) async fn records(&self, app: &App, keys: &[Key]) -> Result<Vec<Record>, Error> {
         let rows = app.ledger.store().read(self.id()).await.map_err(stored)?.rows(keys).await.map_err(stored)?;
-        rows.iter().filter(|row| self.sees(row.scope)).map(StoredRow::record).collect::<Result<_, _>>().map_err(stored)
+        let records = rows.iter().filter(|row| self.looks_into(row.scope)).map(StoredRow::record);
+        let records: Vec<Record> = records.collect::<Result<_, _>>().map_err(stored)?;
+        Ok(records.into_iter().filter_map(|record| self.admit(record)).collect())
     }
 
     /// Every record of one kind, for the kinds that an organisation has few of. `first` is that kind's key with the nil id.
     pub(crate) async fn all(&self, app: &App, first: Key) -> Result<Vec<Record>, Error> {
-        in_scopes(app, self.id(), &|scope| self.sees(scope), first, usize::MAX, Some).await
+        in_scopes(app, self.id(), &|scope| self.looks_into(scope), first, usize::MAX, &|record| self.admit(record))
+            .await
     }
 
     /// Oldest first, without deleted ones.

@@ -179,7 +179,7 @@ async fn with_copies(draft: &Draft, photo: &Media, (part, index): (usize, usize)
 async fn retire(card: FoundCard) -> Result<(), ApiError> {
     let mut media = Vec::new();
     for picture in &card.card.text.pictures {
-        if !call(GetMedia { media: picture.media }).await?.uses.is_empty() {
+        if !crate::backend::call_for(None, GetMedia { media: picture.media }).await?.uses.is_empty() {
             return Ok(());
         }
         media.push(picture.media);

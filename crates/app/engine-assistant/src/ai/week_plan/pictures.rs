@@ -64,7 +64,8 @@ pub(super) async fn photos(
     mut in_use: BTreeSet<MediaId>,
 ) -> Result<Vec<(Media, bool)>, ApiError> {
     let engine = &*call.engine;
-    let mut files = engine.store.library().await.map_err(|error| storage(&error))?;
+    let files = engine.store.library().await.map_err(|error| storage(&error))?;
+    let mut files = engine.described(call.persona(), files).await?;
     let copied = files.iter().filter(|file| in_use.contains(&file.id)).filter_map(|file| file.made_from);
     let mut originals: Vec<MediaId> = copied.map(|made| made.media).collect();
     let shown = engine.cards_with(&Vec::from_iter(in_use.iter().copied())).await?;
@@ -169,6 +170,7 @@ impl Planner {
         let Some(photo) = engine.store.media(&[id]).await.map_err(|error| storage(&error))?.pop() else {
             return Ok(false);
         };
+        let photo = engine.described_only_by(draft.persona.or(self.call.persona()), photo).await?;
         let receivers = self.accounts.iter().filter(|account| draft.content_for(account.id).is_some());
         let rules: Vec<_> = receivers.map(|account| account.rules().placed(&draft.base.options)).collect();
         let room =

@@ -93,7 +93,7 @@ impl ContentInput {
         let accounts: Vec<AccountId> =
             self.platform_identity_ids.iter().flatten().copied().map(AccountId::new).collect();
         identities::require_all(app, membership, &accounts).await?;
-        membership.persona(app, self.persona_id.flatten()).await?;
+        let persona = membership.persona(app, self.persona_id.flatten()).await?.map(|persona| persona.id);
         let mut lists = vec![("media".to_owned(), self.media.as_deref().unwrap_or_default())];
         for (at, post) in thread.iter().enumerate() {
             lists.push((format!("thread[{at}].media"), post.media.as_slice()));
@@ -108,9 +108,17 @@ impl ContentInput {
                 continue;
             }
             for record in membership.records(app, &keys).await? {
-                if let Record::Media(media) = record {
-                    alts.insert(media.id, media.alt);
+                let Record::Media(media) = record else { continue };
+                let (id, mut alt) = (media.id, media.alt.clone());
+                // if it isn't clear whose post this is, no persona's own alt text is used
+                let seen =
+                    media.owners.personas.iter().filter(|one| membership.sees(domain::Scope::Persona(**one))).count();
+                if (persona.is_some() || seen == 1)
+                    && let Some(own) = membership.described(app, persona, vec![media]).await?.pop()
+                {
+                    alt = own.alt;
                 }
+                alts.insert(id, alt);
             }
             if let Some(at) = list.iter().position(|one| !alts.contains_key(&one.id)) {
                 return Err(Error::field(format!("{field}[{at}].id"), "The organisation has no file with this id."));

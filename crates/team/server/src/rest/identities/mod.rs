@@ -99,7 +99,7 @@ async fn load(app: &App, caller: &Caller, id: AccountId) -> Result<(Membership, 
         if let Some(Record::Account(account)) = records(app, org, &[Key::Account(id)]).await?.pop()
             && !account.removed
             && let Some(membership) = caller.find(app, org).await?
-            && membership.sees(account.scope())
+            && membership.sees(account.owners.scope_for(&membership.member))
         {
             caller.enter(app, org).await?;
             membership.require_api(app)?;
@@ -202,7 +202,7 @@ pub(crate) async fn update_platform_identity(
     let (membership, account) = load(&app, &caller, id).await?;
     membership.require(&app, Right::Accounts, "reconnect").await?;
     // a new login is handed over before the ledger judges the change
-    if !membership.changes(account.scope()) {
+    if !membership.changes(account.owners.scope_for(&membership.member)) {
         return Err(crate::witness::denied(&app, membership.id(), caller.person(), "reconnect").await);
     }
     if_match.check(&PlatformIdentity::of(&membership.organisation, &account).etag())?;
@@ -315,7 +315,7 @@ async fn with_publishers_for(app: &App, organisation: &Organisation, account: &A
     let mut eligible = organisation.clone();
     for record in records(app, organisation.id, &keys).await? {
         if let Record::Member(member) = record
-            && !member.holds(account.scope())
+            && !member.holds(account.owners.scope_for(&member))
         {
             eligible.publishers.retain(|publisher| publisher.person != member.person);
         }
