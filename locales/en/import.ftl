@@ -120,7 +120,7 @@ problem-repeats = Duplicate: { $account } already has this post on { $at }.
 # $found (String)
 problem-no-address = “{ $found }” isn't a media URL. It should start with https://.
 # $found (String)
-problem-no-file = Couldn't download “{ $found }”. It must be on a public server or in a Sendoff export folder, and 30 MB or less.
+problem-no-file = Couldn't download “{ $found }”. It must be on a public server or in an export folder in Documents/Sendoff, and 30 MB or less.
 problem-too-much = This post is too large to sync with your team.
 problem-unanswered = Answer the question above to import this row.
 problem-extra-cells = This row has more cells than the header. Put text that contains a comma in quotes.

@@ -1,8 +1,11 @@
 //! An agency keeps two clients apart. Ada owns it, and Ben works for the café, not for the gym.
 
 mod erasure;
+mod exports;
 mod leaving;
+mod many;
 mod plant;
+mod same_file;
 
 use std::collections::BTreeSet;
 
@@ -156,5 +159,6 @@ on_both!(one_clients_members_neither_read_nor_change_the_others_data, |server| {
         problems.extend(found.iter().map(|problem| format!("{}: {problem}", role.as_str().unwrap_or("manager"))));
     }
     problems.extend(records().symmetric_difference(&before).map(|(key, _)| format!("{key} was written")));
+    problems.extend(exports::leaks(&agency.ada, &agency.cafe, &agency.cafe_account, &gym));
     report(&problems);
 });

@@ -14,7 +14,9 @@ use testkit::picture::upload;
 use testkit::scripted::{self, Response};
 
 use super::{MARKER, day, draft, persona, sync};
+use crate::ada::Program as _;
 use crate::sweep::{Ids, Sweep};
+use crate::teams::Laptop;
 use crate::{ada, inbox};
 
 pub struct Gym {
@@ -50,13 +52,33 @@ fn append(value: &mut Value, suffix: &str) {
     }
 }
 
+/// Who plants it. A personal workspace has no sweep, and runs only commands.
+struct Owner<'a> {
+    laptop: &'a Laptop,
+    sweep: Option<&'a Sweep<'a>>,
+}
+
+impl Owner<'_> {
+    fn run(&self, action: &str, body: &Value) -> Result<Value, String> {
+        match (self.sweep, action.strip_prefix("command ")) {
+            (Some(sweep), _) => sweep.run(action, body),
+            (None, Some(command)) => self.laptop.call(command, body.clone()).map_err(|error| error.message),
+            (None, None) => Ok(Value::Null),
+        }
+    }
+}
+
 impl Gym {
     pub fn plant(owner: &Sweep<'_>) -> Self {
         Self::plant_with(owner, "")
     }
 
-    pub fn plant_with(owner: &Sweep<'_>, suffix: &'static str) -> Self {
-        let (laptop, before) = (owner.laptop, Ids::on(owner.laptop));
+    pub fn plant_alone(laptop: &Laptop) -> Self {
+        Self::on_laptop(&Owner { laptop, sweep: None }, "")
+    }
+
+    fn on_laptop(owner: &Owner<'_>, suffix: &'static str) -> Self {
+        let laptop = owner.laptop;
         let ((network, connected), account) = (inbox::connect(laptop), ada::add_manual(laptop, "x", "zenithhandle"));
         let markers = ["handle", "name", "mention", "direct", "item"].map(|kind| format!("{MARKER}{kind}")).into();
         let persona = persona(laptop, &format!("zenithname{suffix}"), &json!([account, connected]));
@@ -66,8 +88,15 @@ impl Gym {
         gym.documents(owner);
         gym.automation(owner);
         gym.messages(owner);
+        gym
+    }
+
+    pub fn plant_with(sweep: &Sweep<'_>, suffix: &'static str) -> Self {
+        let (laptop, before) = (sweep.laptop, Ids::on(sweep.laptop));
+        let owner = Owner { laptop, sweep: Some(sweep) };
+        let mut gym = Self::on_laptop(&owner, suffix);
         sync(laptop);
-        gym.through_the_server(owner);
+        gym.through_the_server(&owner, &sweep.organisation);
         sync(laptop);
         gym.ids = Ids::on(laptop).without(&before);
         let documents =
@@ -82,7 +111,7 @@ impl Gym {
         gym
     }
 
-    fn run(&mut self, owner: &Sweep<'_>, action: &str, mut body: Value) -> Value {
+    fn run(&mut self, owner: &Owner<'_>, action: &str, mut body: Value) -> Value {
         append(&mut body, self.suffix);
         let action = if action.contains(' ') { action.to_owned() } else { format!("command {action}") };
         let text = format!("{action} {body}");
@@ -94,7 +123,7 @@ impl Gym {
         reply.unwrap_or_default()
     }
 
-    fn posts(&mut self, owner: &Sweep<'_>, connected: &Value) {
+    fn posts(&mut self, owner: &Owner<'_>, connected: &Value) {
         let (gym, account) = (self.persona.clone(), self.account.clone());
         let mut run = |action: &str, body| self.run(owner, action, body);
         let when = json!({ "local": format!("{}T09:00:00", day(3)), "zone": "UTC", "fold": "first" });
@@ -134,7 +163,7 @@ impl Gym {
         self.post = post;
     }
 
-    fn documents(&mut self, owner: &Sweep<'_>) {
+    fn documents(&mut self, owner: &Owner<'_>) {
         let (gym, account, url) = (self.persona.clone(), self.account.clone(), self.network.url.clone());
         let (from, to, slots) = (day(1), day(9), json!([{ "time": "09:00:00", "days": ["MO"] }]));
         for (command, text) in [
@@ -193,7 +222,7 @@ impl Gym {
     }
 
     /// One rule makes an idea of a feed's item, and one a draft.
-    fn automation(&mut self, owner: &Sweep<'_>) {
+    fn automation(&mut self, owner: &Owner<'_>) {
         let has_news = Arc::new(AtomicBool::new(false));
         let shown = Arc::clone(&has_news);
         let port = scripted::serve(move |_| {
@@ -221,7 +250,7 @@ impl Gym {
         }
     }
 
-    fn messages(&mut self, owner: &Sweep<'_>) {
+    fn messages(&mut self, owner: &Owner<'_>) {
         for (text, visibility, seed) in [("zenithdirect", "direct", 3), ("zenithmention", "public", 4)] {
             inbox::says(
                 &self.network,
@@ -250,9 +279,9 @@ impl Gym {
         }
     }
 
-    fn through_the_server(&mut self, owner: &Sweep<'_>) {
+    fn through_the_server(&mut self, owner: &Owner<'_>, organisation: &str) {
         let (gym, account, post) = (self.persona.clone(), self.account.clone(), self.post.clone());
-        let (id, phone) = (gym.as_str().unwrap(), format!("POST /phone/{}", owner.organisation));
+        let (id, phone) = (gym.as_str().unwrap(), format!("POST /phone/{organisation}"));
         let mut run = |action: &str, body| self.run(owner, action, body);
         let media = json!([{ "id": run("POST /media?name=zenithupload.png", json!(5))["id"] }]);
         run(&format!("POST /media?name=zenithunused.png&persona_id={id}"), json!(6));

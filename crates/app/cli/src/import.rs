@@ -132,7 +132,8 @@ impl Import {
         accounts.dedup();
         let mut request = PreviewImport {
             table: String::new(),
-            name: self.file.file_name().unwrap_or_default().to_string_lossy().into_owned(),
+            // an export's images are found beside it
+            name: std::path::absolute(&self.file).unwrap_or_default().to_string_lossy().into_owned(),
             data: Some(base64::engine::general_purpose::STANDARD.encode(bytes)),
             sheet: self.sheet.clone(),
             encoding: self.encoding.clone(),

@@ -302,6 +302,7 @@ pub struct ImportPosts {
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub table: String,
     /// The file's name, for error messages. The format is taken from the content.
+    /// If it is a full path, an export's images are also looked for beside it.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub name: String,
     /// The file's bytes in Base64: CSV in any usual encoding, XLSX, XLS, ODS or exported JSON. At most 20 MB and 50,000 rows.

@@ -58,7 +58,8 @@ async fn save_images(call: &Call, command: SaveImages) -> Result<SavedImages, Ap
         stored.push((domain::text::fit::bytes_on_delivery(&media, account.rules()), media));
     }
     let stamp = engine.now().strftime("%Y-%m-%d-%H%M%S");
-    let folder = call.host.documents().join(format!("sendoff-images-{stamp}"));
+    // two deliveries never share a folder, even within one second
+    let folder = call.host.documents().join(format!("sendoff-images-{stamp}-{:.8}", job.id.to_string()));
     let from = engine.content_folder();
     let written = blocking(move || -> Result<SavedImages, ApiError> {
         std::fs::create_dir_all(&folder).map_err(|error| storage_io(&error))?;

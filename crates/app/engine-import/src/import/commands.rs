@@ -1,4 +1,5 @@
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -24,7 +25,7 @@ use futures::StreamExt as _;
 
 use crate::import::repeats::mark_repeats;
 use crate::import::{
-    AT_ONCE, Came, Fetching, Files, Known, Plan, Planned, StagingFolder, Upload, WITHIN, batches, count, read,
+    AT_ONCE, Came, Carried, Fetching, Files, Known, Plan, Planned, StagingFolder, Upload, WITHIN, batches, count, read,
 };
 
 /// A file, and how it is meant.
@@ -83,6 +84,7 @@ async fn judged(call: &Call, asked: Asked) -> Result<Judged, ApiError> {
 pub(super) async fn fetch(
     call: &Call,
     files: Files,
+    beside: Option<PathBuf>,
     staging: &Arc<StagingFolder>,
     transfer: &Transfer,
 ) -> Result<Came, ApiError> {
@@ -98,6 +100,7 @@ pub(super) async fn fetch(
         networks: Arc::clone(&engine.ports.networks),
         staging: Arc::clone(staging),
         documents: call.host.documents().to_owned(),
+        beside,
         ffmpeg: ffmpeg::find(&engine.ports),
         decoders: engine_core::images::decoders(&engine.ports),
         places: Arc::clone(call.host.image_places()),
@@ -147,22 +150,25 @@ pub(super) async fn keep_import(
     call: &Call,
     coming: Vec<Planned>,
     came: Came,
+    carried: Carried,
     staging: Arc<StagingFolder>,
     transfer: &Transfer,
 ) -> Result<Option<u64>, ApiError> {
     let engine = &call.engine;
     transfer.wanted()?;
-    let shown: BTreeSet<MediaId> = coming.iter().flat_map(|planned| planned.draft.images()).collect();
-    let shown: Vec<Media> = came.into_values().flatten().filter(|media| shown.contains(&media.id)).collect();
+    let used: BTreeSet<MediaId> = coming.iter().flat_map(|planned| planned.draft.images()).collect();
+    let shown: Vec<Media> = came.values().flatten().filter(|media| used.contains(&media.id)).cloned().collect();
     let (profile, files) = (engine.folder.clone(), shown.iter().map(|media| media.id).collect::<Vec<_>>());
     let handing = blocking(move || staging.hand_over(&profile, &files));
     handing.await??;
+    carried.add_for_personas(engine, &coming, &came).await?;
     let own = coming.iter().filter(|planned| planned.draft.persona == call.persona());
     let own: BTreeSet<MediaId> = own.flat_map(|planned| planned.draft.images()).collect();
     for media in shown {
         let media = if own.contains(&media.id) { call.own_file(media) } else { media };
         engine.mutate(Mutation::AddMedia { media }).await?;
     }
+    carried.record_shown(engine, &used, &came).await?;
     transfer.expect(0);
     write_posts(call, coming, transfer).await
 }
@@ -231,12 +237,12 @@ async fn import_posts(call: &Call, command: ImportPosts) -> Result<Imported, Api
     if cards && engine.sample {
         return Err(ApiError::new(Code::SampleOnly, "The sample workspace doesn't fetch link previews."));
     }
-    let running = engine.transfers.begin(call.caller);
+    let (running, beside) = (engine.transfers.begin(call.caller), file.folder());
     let asked = Asked { file, accounts, zone, repeats };
     let Judged { mut plan, accounts, mut media, .. } = judged(call, asked).await?;
     let all = plan.rows.len();
     let staging = Arc::new(StagingFolder::new(&engine.content_folder(), engine.fresh_id()?, engine.now()));
-    let came = fetch(call, wanted(&mut plan), &staging, &running.transfer).await?;
+    let came = fetch(call, wanted(&mut plan), beside, &staging, &running.transfer).await?;
     media.extend(came.values().flatten().map(|media| (media.id, media.clone())));
     let mut rows: Vec<Planned> = plan.rows.into_iter().filter(Planned::comes_in).collect();
     let (cards, cards_failed) = if cards { add_cards(call, &mut rows, &running.transfer).await? } else { (0, 0) };
@@ -256,6 +262,6 @@ async fn import_posts(call: &Call, command: ImportPosts) -> Result<Imported, Api
     let (coming, failed): (Vec<Planned>, Vec<Planned>) = rows.into_iter().partition(Planned::comes_in);
     let failed = failed.into_iter().map(|planned| planned.row).collect();
     let (posts, left_out) = (count(coming.len()), count(all - coming.len()));
-    let undo = keep_import(call, coming, came, staging, &running.transfer).await?;
+    let undo = keep_import(call, coming, came, plan.carried, staging, &running.transfer).await?;
     Ok(Imported { posts, left_out, failed, undo, cards, cards_failed })
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use contract::import::{Layout, RowProblem};
 use contract::{ApiError, BadInput};
 use domain::account::Account;
-use domain::id::{AccountId, MediaId, PersonaId};
+use domain::id::{AccountId, MediaId, PersonaId, PostId};
 use domain::media::{Media, MediaType};
 use domain::mutation::When;
 use domain::people::Persona;
@@ -13,7 +13,7 @@ use domain::post::{Draft, Post, PostStatus, Target};
 use serde::Deserialize;
 
 use super::files::{Files, Source};
-use super::{Known, Plan, Planned, comes_as_draft, one_of, shortened};
+use super::{Carried, Known, Plan, Planned, comes_as_draft, one_of, shortened};
 
 /// What is read of it.
 #[derive(Deserialize)]
@@ -23,6 +23,8 @@ struct Document {
     personas: Vec<Persona>,
     media: Vec<Media>,
     posts: Vec<Post>,
+    #[serde(default)]
+    documents: Vec<domain::document::Document>,
 }
 
 const FORMAT: &str = "sendoff/export/";
@@ -39,15 +41,21 @@ pub(super) fn read(text: &str, known: Known<'_>) -> Result<Plan, ApiError> {
         document.personas.into_iter().map(|persona| (persona.id, persona)).collect();
     let media: BTreeMap<MediaId, Media> = document.media.into_iter().map(|media| (media.id, media)).collect();
     let is_out = |post: &Post| matches!(post.status, PostStatus::Publishing | PostStatus::Published);
-    // a repost names a post of the other workspace
-    let is_wanted = |post: &Post| !is_out(post) && !post.deleted && !post.draft.is_repost();
-    let posts: Vec<Post> = document.posts.into_iter().filter(is_wanted).collect();
+    // a repost or a follow-up names a post of the other workspace
+    let is_wanted = |post: &Post| !is_out(post) && !post.deleted && post.id.is_standalone() && !post.draft.is_repost();
+    let (posts, others): (Vec<Post>, Vec<Post>) = document.posts.into_iter().partition(is_wanted);
+    let others: BTreeMap<PostId, Post> = others.into_iter().map(|post| (post.id, post)).collect();
     if posts.len() > tabular::ROWS_MAX {
         return Err(BadInput::ManyPosts.into());
     }
     let (mut files, mut rows) = (Files::new(), Vec::new());
-    for Post { mut draft, schedule, held, status, .. } in posts {
-        if let Some(plan) = draft.repost_plan() {
+    for post in posts {
+        let mut plan = post.draft.repost_plan();
+        if let Some(plan) = &mut plan {
+            plan.accounts.retain(|account| still_reposts(&post, *account, &others));
+        }
+        let Post { mut draft, schedule, held, status, .. } = post;
+        if let Some(plan) = plan {
             let here =
                 |id: &AccountId| Some((account_here(*id, &accounts, known.accounts).ok()?, accounts.get(id)?.network));
             draft.plan_reposts(&plan.accounts.iter().filter_map(here).collect::<Vec<_>>(), plan.minutes);
@@ -76,7 +84,22 @@ pub(super) fn read(text: &str, known: Known<'_>) -> Result<Plan, ApiError> {
         let when = schedule.map(|schedule| When { local: schedule.local, zone: schedule.zone, fold: schedule.fold });
         rows.push(Planned::new(0, Draft { targets, persona, ..draft }, when, problems, known.now));
     }
-    Ok(Plan { rows, files, ..Plan::empty(Layout::Sendoff) })
+    let here = |id| persona_here(Some(id), &personas, known.personas).ok().flatten();
+    let carried = Carried::read(&media, &document.documents, here);
+    Ok(Plan { rows, files, carried, ..Plan::empty(Layout::Sendoff) })
+}
+
+/// A scheduled post's plan outlasts a repost that the user deleted, unscheduled or held, so the repost itself decides.
+fn still_reposts(post: &Post, account: AccountId, others: &BTreeMap<PostId, Post>) -> bool {
+    if post.schedule.is_none() || !post.is_signed() {
+        return true;
+    }
+    let waits = post.held || post.status != PostStatus::Scheduled;
+    let mut reposts = post.deliveries.iter().filter_map(|source| others.get(&post.id.planned_repost(*source)));
+    reposts.any(|repost| {
+        let is_stopped = repost.deleted || repost.schedule.is_none() || (repost.held && !waits);
+        !is_stopped && repost.draft.content_for(account).is_some()
+    })
 }
 
 /// The same account of this profile, or the one that is called the same; else what it is called.

@@ -140,6 +140,8 @@ pub(crate) struct Fetching {
     pub staging: Arc<StagingFolder>,
     /// Where exports lie.
     pub documents: PathBuf,
+    /// The imported file's folder, if it is known.
+    pub beside: Option<PathBuf>,
     pub ffmpeg: Option<PathBuf>,
     pub decoders: imaging::Decoders,
     /// So many images are decoded at once.
@@ -196,8 +198,8 @@ impl Fetching {
                 }
             }
             Source::Exported { kind, about } => {
-                let documents = self.documents.clone();
-                let looking = blocking(move || exported(&documents, id, kind)).await;
+                let (documents, beside) = (self.documents.clone(), self.beside.clone());
+                let looking = blocking(move || exported(beside, &documents, id, kind)).await;
                 match looking? {
                     Some(path) => (String::new(), Got::At(path, kind), about),
                     None => return Ok(Err(RowProblem::NoFile { found })),
@@ -228,11 +230,13 @@ enum Got {
     At(PathBuf, MediaType),
 }
 
-/// A file of this name in one of the folders that were exported to.
-fn exported(documents: &Path, id: MediaId, kind: MediaType) -> Option<PathBuf> {
+/// A file of this name beside the imported file, or in one of the folders that were exported to.
+fn exported(beside: Option<PathBuf>, documents: &Path, id: MediaId, kind: MediaType) -> Option<PathBuf> {
     let name = file_name(id, kind);
-    let folders = std::fs::read_dir(documents).ok()?.flatten().take(FOLDERS_MAX);
-    folders.map(|folder| folder.path().join(&name)).find(|path| path.is_file())
+    let exports = std::fs::read_dir(documents).into_iter().flatten().flatten().take(FOLDERS_MAX);
+    let mut paths = beside.into_iter().chain(exports.map(|folder| folder.path())).map(|folder| folder.join(&name));
+    // a link in someone else's export could point to any picture on this computer
+    paths.find(|path| path.symlink_metadata().is_ok_and(|found| found.is_file()))
 }
 
 /// Takes a file in as the library does: decoded, or looked through if it is a video. Blocks.

@@ -1,6 +1,7 @@
 //! Posts from a file that somebody's program wrote: what its columns mean, what its rows say, and what is wrong with them.
 
 mod accounts;
+mod carried;
 mod columns;
 mod commands;
 mod dates;
@@ -17,6 +18,7 @@ mod table;
 mod tests;
 
 use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -29,6 +31,7 @@ use domain::people::Persona;
 use domain::post::PostStatus;
 use jiff::Timestamp;
 
+pub(crate) use self::carried::Carried;
 pub(crate) use self::files::{AT_ONCE, Came, Fetching, Files, WITHIN};
 pub(crate) use self::planned::{Planned, batches};
 pub(crate) use self::staging::StagingFolder;
@@ -58,6 +61,7 @@ pub(crate) struct Plan {
     pub rows: Vec<Planned>,
     /// What the images of the rows stand for until they are here.
     pub files: Files,
+    pub carried: Carried,
     pub questions: Vec<Question>,
     pub notes: Vec<ImportNote>,
     pub sheets: Vec<String>,
@@ -72,6 +76,7 @@ impl Plan {
             names: Vec::new(),
             rows: Vec::new(),
             files: Files::new(),
+            carried: Carried::default(),
             questions: Vec::new(),
             notes: Vec::new(),
             sheets: Vec::new(),
@@ -105,8 +110,15 @@ impl Upload {
         }
     }
 
+    /// The folder that it is in, if its name is a full path.
+    fn folder(&self) -> Option<PathBuf> {
+        Path::new(&self.name).parent().filter(|folder| folder.is_absolute()).map(Path::to_owned)
+    }
+
     pub fn refusal(&self, error: tabular::Error) -> ApiError {
-        let name = if self.name.is_empty() { "file".to_owned() } else { shortened(&self.name) };
+        let name = Path::new(&self.name)
+            .file_name()
+            .map_or_else(|| "file".to_owned(), |name| shortened(&name.to_string_lossy()));
         match error {
             tabular::Error::Empty => BadInput::EmptyTable,
             tabular::Error::TooLarge => BadInput::LargeTable,

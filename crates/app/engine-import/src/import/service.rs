@@ -186,7 +186,7 @@ async fn import_from_service(call: &Call, command: ImportFromService) -> Result<
     posts.retain(|post| wanted.as_ref().is_none_or(|ids| ids.contains(&post.view.id)));
     let accounts: BTreeMap<_, _> = channels.into_iter().map(|one| (one.id, one.account)).chain(chosen).collect();
     let staging = Arc::new(StagingFolder::new(&engine.content_folder(), engine.fresh_id()?, engine.now()));
-    let came = fetch(call, files(&posts, &origin), &staging, &running.transfer).await?;
+    let came = fetch(call, files(&posts, &origin), None, &staging, &running.transfer).await?;
     let has_come = |media: &MediaId| came.get(media).is_some_and(Result::is_ok);
     let (mut rows, mut skipped, mut still_scheduled) = (Vec::new(), Vec::new(), 0);
     for Candidate { mut view, id, mut draft, .. } in posts {
@@ -212,6 +212,6 @@ async fn import_from_service(call: &Call, command: ImportFromService) -> Result<
         rows.push(row);
     }
     let posts = count(rows.len());
-    let undo = keep_import(call, rows, came, staging, &running.transfer).await?;
+    let undo = keep_import(call, rows, came, super::Carried::default(), staging, &running.transfer).await?;
     Ok(ImportedFromService { posts, still_scheduled, skipped, undo })
 }

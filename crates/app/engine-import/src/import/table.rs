@@ -140,7 +140,7 @@ impl Table {
         questions.retain(|question| tally.untimed || !matches!(question, Question::TimeColumn { .. }));
         questions.extend(ambiguous);
         let (sheet, notes) = ((!sheets.is_empty()).then_some(sheet), notes.into_iter().flatten().collect());
-        Plan { layout, columns, names, rows, files, questions, notes, sheets, sheet }
+        Plan { columns, names, rows, files, questions, notes, sheets, sheet, ..Plan::empty(layout) }
     }
 }
 

@@ -2,6 +2,7 @@
 
 pub(crate) mod audit;
 mod calendar;
+mod client;
 mod commands;
 pub(crate) mod folder;
 mod logs;
@@ -84,6 +85,8 @@ struct Gathered {
     documents: Vec<Document>,
     /// What else there is, where everything is wanted.
     rest: Option<Rest>,
+    /// The ids of other clients' personas and accounts, if it is for one client.
+    others: BTreeSet<String>,
 }
 
 /// What belongs to no post.
@@ -142,6 +145,7 @@ impl Gathered {
             personas: personas.into_iter().map(|persona| (persona.id, persona)).collect(),
             media: BTreeMap::new(),
             rest: None,
+            others: BTreeSet::new(),
         })
     }
 
@@ -192,6 +196,7 @@ impl Gathered {
                 ("left_out".to_owned(), json!(LEFT_OUT)),
             ]);
         }
+        client::remove_ids(&mut document, &self.others);
         serde_json::to_vec_pretty(&document).map_err(|error| internal(&error))
     }
 }
@@ -246,6 +251,11 @@ pub(crate) async fn posts(
     transfer: &Arc<Transfer>,
 ) -> Result<ExportedPosts, ApiError> {
     let mut gathered = Gathered::of(engine, filter, transfer).await?;
+    gathered.drop_early_reposts(engine, filter).await?;
+    if format == ExportFormat::Table {
+        // a row can't name the post that it reposts or follows, so any program would import it as a post of its own
+        gathered.posts.retain(|post| post.id.is_standalone());
+    }
     let part_of: BTreeSet<SeriesId> =
         gathered.posts.iter().filter_map(|post| Some(post.place.as_ref()?.series)).collect();
     gathered.series.retain(|series| part_of.contains(&series.id));
@@ -255,6 +265,7 @@ pub(crate) async fn posts(
         let (used, media) = (gathered.shown(), engine.store.all_media().await.map_err(|error| storage(&error))?);
         gathered.media = by_id(media.into_iter().filter(|media| used.contains(&media.id)));
     }
+    gathered.keep_only_client(filter);
     let now = engine.now();
     let zone = engine.zone();
     let tz = TimeZone::get(&zone).map_err(|error| internal(&error))?;
