@@ -219,3 +219,29 @@ fn every_kind_goes_through_every_operation() {
     }
     assert!(wrong.0.is_empty(), "{:#?}", wrong.0);
 }
+
+#[test]
+fn an_import_brings_only_the_planned_reposts_that_were_still_scheduled() {
+    let server = testkit::gotosocial::GoToSocial::start();
+    let [(_one, app, account), (_two, other, _)] = [(); 2].map(|()| {
+        let (folder, _, _, app) = ada::start();
+        ask(&app, "create_vault", json!({ "protection": { "protection": "keyring" } }));
+        let account = server.connect(|command, body| ask(&app, command, body));
+        (folder, app, account)
+    });
+    for command in ["get_post", "delete_post", "unschedule_post"] {
+        let post = ada::write(&app, &scene::with_planned_repost(command, &account), &[&account]);
+        ada::schedule(&app, &post, AHEAD_S).unwrap();
+        let repost = post.parse::<PostId>().unwrap().planned_repost(account.parse().unwrap());
+        ask(&app, command, json!({ "post": repost }));
+    }
+    let exported = ask(&app, "export_posts", json!({ "filter": {}, "format": "document" }));
+    let file = std::fs::read_to_string(id(&exported["path"])).unwrap();
+    let mut request = json!({ "table": file, "columns": null, "accounts": [], "zone": "UTC" });
+    request["columns"] = ask(&other, "preview_import", request.clone())["columns"].take();
+    assert_eq!(ask(&other, "import_posts", request)["posts"], 3);
+    let posts = lines(&other).into_iter().map(|line| id(&line["post"]));
+    let reposts = posts.filter(|post| post.parse::<PostId>().unwrap().is_repost());
+    let texts: Vec<_> = reposts.map(|post| stored(&other, &post)["draft"]["base"]["parts"][0]["text"].take()).collect();
+    assert_eq!(texts, ["get_post"]);
+}
