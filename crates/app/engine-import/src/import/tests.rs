@@ -278,6 +278,7 @@ fn picture() -> Vec<u8> {
 
 fn fetching(folder: &std::path::Path) -> Fetching {
     Fetching {
+        beside: None,
         networks: Arc::new(Web),
         staging: Arc::new(StagingFolder::new(
             &engine_core::files::Folder::plain(&folder.join("profile")),

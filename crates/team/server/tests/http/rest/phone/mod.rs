@@ -79,10 +79,10 @@ both!(a_post_that_was_marked_as_posted_counts_in_the_live_report_and_for_agents,
     target(&phone(&stage, &ada, &path).await.post(&path, &[("action", "mark_posted"), ("account", &account)]).await);
     let page = stage.browser().get(&report).await;
     assert!(page.says("<dd>1</dd>") && page.says("counted but have no figures"), "{}", page.body);
-    let insights = super::mcp::tool(&ada, "get_insights", json!({})).await.unwrap();
+    let insights = crate::rest::mcp::tool(&ada, "get_insights", json!({})).await.unwrap();
     assert_eq!(insights["totals"]["summary"]["posts"], 1);
     assert_eq!(insights["by_account"][0]["posts_without_figures"], 1);
-    let march = super::mcp::tool(&ada, "get_insights", json!({ "from": "2026-03-01", "to": "2026-03-31" })).await;
+    let march = crate::rest::mcp::tool(&ada, "get_insights", json!({ "from": "2026-03-01", "to": "2026-03-31" })).await;
     assert_eq!(march.unwrap()["previous_period"]["from"], "2026-02-01");
 });
 
