@@ -45,8 +45,15 @@ use sea_orm_migration::MigrationTrait;
 
 use crate::sql::Sql;
 
+/// The steps of 0.4.0. Their number is part of the type, so it can't grow.
+#[deprecated(note = "use `ALL_STEPS`")]
+pub const STEPS: [Sql; 35] = match ALL_STEPS.first_chunk() {
+    Some(steps) => *steps,
+    None => unreachable!(),
+};
+
 /// All steps, oldest first.
-pub const STEPS: [Sql; 36] = [
+pub const ALL_STEPS: &[Sql] = &[
     m0001_records::MIGRATION,
     m0002_deliveries::MIGRATION,
     m0003_search::MIGRATION,
@@ -87,5 +94,5 @@ pub const STEPS: [Sql; 36] = [
 
 /// All migrations, oldest first. The schema version of a database is how many of them it has.
 pub fn migrations() -> Vec<Box<dyn MigrationTrait>> {
-    STEPS.into_iter().map(|step| Box::new(step) as Box<dyn MigrationTrait>).collect()
+    ALL_STEPS.iter().map(|step| Box::new(*step) as Box<dyn MigrationTrait>).collect()
 }

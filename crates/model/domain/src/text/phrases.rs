@@ -15,17 +15,11 @@ use scripts::{HANGUL_PART, Script};
 const HYPHENATED_FROM: usize = 5;
 
 /// A text prepared for searching. Matches are whole words, however they were typed.
-#[derive(Debug, Clone, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Words {
     /// The letters as one string.
     key: String,
     letters: Vec<Letter>,
-}
-
-impl PartialEq for Words {
-    fn eq(&self, other: &Self) -> bool {
-        self.key == other.key && self.letters.iter().zip(&other.letters).all(|(one, other)| one.gap == other.gap)
-    }
 }
 
 impl Words {

@@ -17,7 +17,7 @@ pub(super) enum Gap {
     Space,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Eq)]
 pub(super) struct Letter {
     pub value: char,
     /// What comes before it.
@@ -26,6 +26,13 @@ pub(super) struct Letter {
     pub in_tag: bool,
     /// Its bytes in the original text.
     pub source: Range<usize>,
+}
+
+/// Where a letter stood makes no difference.
+impl PartialEq for Letter {
+    fn eq(&self, other: &Self) -> bool {
+        (self.value, self.gap) == (other.value, other.gap)
+    }
 }
 
 pub(super) fn is_mark(c: char) -> bool {
