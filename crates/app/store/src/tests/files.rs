@@ -14,8 +14,11 @@ async fn a_first_start_makes_a_profile_and_the_second_finds_it() {
     assert!(laptop.dir().join("profile.json").exists());
     assert_eq!(store.warnings(), []);
     store.close().await;
-    let left: Vec<_> = fs::read_dir(laptop.dir()).unwrap().map(|entry| entry.unwrap().file_name()).collect();
-    assert_eq!(left.len(), 3, "a closed profile is the database, the marker and the lock: {left:?}");
+    let mut left: Vec<_> = fs::read_dir(laptop.dir()).unwrap().map(|entry| entry.unwrap().file_name()).collect();
+    // this one is left only if no other test of this program has seen damage
+    left.retain(|name| name != "checked.json");
+    left.sort();
+    assert_eq!(left, ["profile.json", "sendoff.db", "store.lock"]);
     let store = laptop.open().await;
     assert_eq!(store.posts_count(&crate::PostFilter::default()).await.unwrap(), 1);
 }
