@@ -106,7 +106,7 @@ pub(super) async fn claim(engine: &Engine, job: &Job) -> Option<Job> {
     if !is_granted {
         blame_server(engine, &claimed, why_no_answer(engine)).await;
     } else if Some(claimed.fence) != done.job().map(|expected| expected.fence) {
-        // It was changed meanwhile, so the next round starts anew. Should the claim be another computer's by now, the server refuses
+        // It was changed meanwhile, so the next round starts over. Should the claim be another computer's by now, the server refuses
         // this (ADR 155). The time is in the past even by a server's clock that is behind.
         let reason = claimed.reason.clone().unwrap_or(Reason::NobodyPublishing);
         release(engine, &claimed, -Job::LEASE_S, reason, String::new()).await;
