@@ -59,6 +59,10 @@ fn a_fragment_becomes_a_fact_and_a_whole_post_once_and_can_be_undone() {
     assert_eq!(open(&scene.laptop), [week[0].clone(), week[2].clone()]);
     let planned = drafts(&scene.laptop);
     assert_eq!(planned[0]["text"], "What takes longest to get right:\n\nThe rye. Takes 3 days.");
+    let draft = scene.ask("get_post", json!({ "post": saved["post"] }))["post"]["draft"].take();
+    let cards = scene.ask("find_cards", json!({ "media": [draft["base"]["parts"][0]["images"][0]["media"]] }));
+    let fields = json!({ "label": "What takes longest to get right", "headline": "The rye. Takes 3 days." });
+    assert_eq!(cards[0]["card"]["text"]["slides"][0]["fields"], fields);
     assert_eq!(list(&schedule(&scene.laptop, &planned)["scheduled"]).len(), 1);
 }
 

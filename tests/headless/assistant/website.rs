@@ -257,3 +257,19 @@ fn a_team_gets_the_persona_and_only_those_who_manage_personas_can_accept() {
     let is_there = || ben.call("get_image", json!({ "media": logo(), "size": "full" })).is_ok();
     until_is("Ben has the logo's file", &true, PATIENCE, is_there);
 }
+
+#[test]
+fn a_sites_fonts_are_named_and_the_installed_ones_go_into_the_brand() {
+    let (_folder, _, _, app) = ada::start();
+    let css =
+        ":root{--h:'__DM_Serif_Display_1a2b3c'} body{font:300 1rem / 1.5 no-such-light,serif} h1{font-family:var(--h)}";
+    let page = format!("<!doctype html><html><style>{css}</style><body><h1><b>The Mill</b></h1>{ABOUT}");
+    let url =
+        format!("http://127.0.0.1:{}", scripted::serve(move |_| scripted::Response::file(page.clone().into_bytes())));
+    ada::also_allow(&app, &url);
+    let found = ask(&app, "find_website_fonts", json!({ "url": url }));
+    assert_eq!(found, json!({ "headline": "DM Serif Display", "text": "No Such" }));
+    let of = json!({ "persona": accept(&app, &json!({ "name": "The Mill", "url": url }))["persona"] });
+    assert_eq!(ask(&app, "get_headline_font", of.clone()), found["headline"]);
+    assert_eq!(ask(&app, "get_persona_brand", of)["font"], "");
+}

@@ -226,6 +226,7 @@ impl Gym {
         }
         let logo = self.run(owner, "import_image", upload("zenithlogo.png", 2))["id"].take();
         for (command, body) in [
+            ("save_headline_font", json!({ "persona": gym, "family": "Inter" })),
             ("save_persona_brand", json!({ "brand": { "persona": gym, "logo": logo, "colours": [], "font": "" } })),
             ("render_card", json!({ "persona": gym, "fields": { "headline": "rye zenithcard" }, "photo": logo })),
             (

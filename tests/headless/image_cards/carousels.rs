@@ -49,3 +49,34 @@ fn a_linked_article_is_shortened_to_fit_and_a_pasted_one_is_refused() {
     assert!(refusal(paragraph.repeat(30)).contains("there is room for 10"));
     assert!(refusal("Rye.".to_owned()).contains("enough text"));
 }
+
+#[test]
+fn each_point_gets_a_slide_and_what_can_be_clicked_stays_in_the_post() {
+    let (_folder, _, _, app) = ada::start();
+    let [x, instagram] = accounts(&app, ["x", "instagram"]);
+    let text = "Three #baking tips 👇\n\n1. Feed it. A #sourdough starter is hungry. #Baking\n2. Buy from @oldmill\n\
+        3. Weigh it: https://example.org/@scales#top\n\nWhat would you add? Read more:\nhttps://example.org/rye\n.\n#rye #パン @ada";
+    let post = write(&app, &Value::Null, &[text], &[x, instagram.clone()]);
+    ask(&app, "make_carousel", json!({ "post": post }));
+    let slides = [
+        "Three baking tips",
+        "1. Feed it. A sourdough starter is hungry.",
+        "2. Buy from @oldmill",
+        "3. Weigh it",
+        "What would you add?",
+    ];
+    assert_eq!(column(&json!(images(&app, &post, &instagram)), "/alt"), slides);
+    let caption = "Three #baking tips 👇\n\nhttps://example.org/@scales#top\n\nRead more:\nhttps://example.org/rye\n\n\
+        @oldmill @ada #sourdough #rye #パン";
+    assert_eq!(parts(&app, &post, &instagram)[0]["text"], caption);
+}
+
+#[test]
+fn three_slides_have_the_shapes_of_xs_tiles() {
+    let (_folder, _, _, app) = ada::start();
+    let [x, linkedin] = accounts(&app, ["x", "linkedin"]);
+    let post = write(&app, &Value::Null, &["Two tips", "Weigh it.", "Let it rest."], &[x.clone(), linkedin.clone()]);
+    ask(&app, "make_carousel", json!({ "post": post }));
+    assert_eq!(sizes(&app, &post, &x), [(1_080, 1_080), (1_600, 900), (1_600, 900)]);
+    assert_eq!(sizes(&app, &post, &linkedin), [(1_080, 1_080); 3]);
+}

@@ -226,3 +226,23 @@ fn a_card_stays_editable_when_its_post_moves_to_an_organisation() {
     let edited = ada.ask("render_card", json!({ "card": card, "fields": { "text": "From six" } }));
     assert_eq!(edited["card"]["text"]["slides"][0]["photo"], photo);
 }
+
+#[test]
+fn the_headline_font_outlasts_a_saved_brand_and_can_be_undone() {
+    let (_folder, _, _, app) = ada::start();
+    let persona = add_persona(&app, "Harbour", &json!([]));
+    let slide = json!({ "template": "statement", "fields": { "headline": "Rye" } });
+    let preview = || ask(&app, "preview_card", json!({ "persona": persona, "slide": slide, "side": 200 }));
+    let save = |family: &str| app.call("save_headline_font", json!({ "persona": persona, "family": family }));
+    let plain = preview();
+    let saved = save(domain::document::headline_font::HeadlineFont::BUNDLED).unwrap();
+    ask(&app, "save_persona_brand", json!({ "brand": { "persona": persona, "font": "Inter" } }));
+    assert!(preview()["image"] != plain["image"] && preview()["warnings"] == json!([]));
+    ask(&app, "undo", json!({ "undo": saved["undo"] }));
+    assert!(preview() == plain);
+    save("a\"; b").unwrap_err();
+    for _ in 0..2 {
+        save("No Such").unwrap();
+    }
+    assert_eq!(preview()["warnings"], json!([{ "kind": "missing_font", "family": "No Such" }]));
+}

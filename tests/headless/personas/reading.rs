@@ -20,7 +20,7 @@ const UNSCOPED: &str = "
     get_image transfer_progress get_post_metrics open_report save_report_as list_services preview_series next_slots
     list_comments find_emoji list_automation_problems dry_run_automation list_automation_recipes export_automation
     get_reply_form check_reply detect_language list_plugins detect_bursts read_video get_video_preview
-    get_subtitles get_video_tools
+    get_subtitles get_video_tools get_ffmpeg
     encode_progress export_attachment get_video_frame get_teams team_sign_in_progress open_account prove_factor
     get_machines get_team list_unsent list_invitations list_publishers list_devices list_present list_chains
     get_approval get_single_sign_on list_identity_providers get_sign_in_policy get_scim export_my_data
@@ -28,10 +28,11 @@ const UNSCOPED: &str = "
     list_oauth_apps list_webhooks list_webhook_deliveries get_plan get_subscription preview_plan_change get_brand
     get_white_label list_client_links get_phone_link list_guests list_guest_links list_audit export_audit
     get_conversation list_conversation_viewers get_job_log save_images get_machine_backup get_alarms get_phone_posts
-    preview_posts_change find_cards get_file_texts list_countries";
+    preview_posts_change get_headline_font find_cards get_file_texts list_countries";
 
 /// They need a model or a file.
-const NOT_RUN: [&str; 4] = ["get_photo_folder", "get_media", "find_posts_by_meaning", "preview_import"];
+const NOT_RUN: [&str; 5] =
+    ["get_photo_folder", "get_media", "find_posts_by_meaning", "preview_import", "preview_subtitles"];
 /// The sample has nothing that a persona would filter out of them.
 const SAME_IN_SAMPLE: [&str; 9] = [
     "list_remote_warnings",
@@ -65,6 +66,7 @@ fn no_reading_command_shows_another_personas_part_of_the_sample() {
     let files = ask(&app, "list_media", json!({}));
     let photo = &list(&files["lines"]).iter().find(|line| line["kind"] == "jpeg").unwrap()["media"];
     let request = |name: &str| match name {
+        "preview_photo_logo" => json!({ "edit": { "media": photo, "logo": "top_left" } }),
         "get_photo_logo" => json!({ "media": photo }),
         "list_posts" => json!({ "filter": {}, "limit": 200 }),
         "find_posts" => json!({ "text": "the", "limit": 50 }),

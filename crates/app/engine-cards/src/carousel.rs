@@ -24,10 +24,11 @@ fn refusal(problem: CarouselProblem) -> ApiError {
     BadInput::Carousel { problem }.into()
 }
 
-/// Within the lowest of the ascending `limits` that holds the text.
+/// A slide for each point if one of the ascending `limits` allows that, or else within the lowest that holds the text.
 fn split(parts: &[&str], limits: &[usize]) -> Result<Vec<Slide>, CarouselProblem> {
     let mut problem = CarouselProblem::NoText;
-    for &limit in limits {
+    let points = cards::split_by_point(parts).len();
+    for &limit in limits.iter().find(|limit| **limit >= points).map_or(limits, std::slice::from_ref) {
         match cards::split(parts, limit.max(2)) {
             Ok(slides) if slides.len() < 2 => return Err(CarouselProblem::NoText),
             Ok(slides) if slides.len() <= limit => {
@@ -68,7 +69,12 @@ fn split_article(html: &str, limits: &[usize]) -> Result<Slides, CarouselProblem
         if shortened && start.last().is_some_and(|last| last.chars().count() < PARAGRAPH_MIN) {
             continue;
         }
-        if let Ok(slides) = split(&[&start.join("\n\n")], limits) {
+        let text = start.join("\n\n");
+        // crowded slides are only worth it for the whole article
+        if shortened && count > 3 && Some(&cards::split_by_point(&[&text]).len()) > limits.last() {
+            continue;
+        }
+        if let Ok(slides) = split(&[&text], limits) {
             return Ok(Slides { slides, shortened });
         }
     }

@@ -25,6 +25,7 @@ pub(crate) struct Painter {
     /// Which copy of the photos and the logo it reads.
     quality: ImageSize,
     brand: cards::Brand,
+    headline_font: Option<cards::Font>,
     variation: cards::Variation,
     pub warnings: Vec<CardWarning>,
 }
@@ -66,7 +67,8 @@ impl Painter {
         let warnings = Vec::from_iter((wanted.is_some() && logo.is_none()).then_some(CardWarning::MissingLogo));
         let font = cards::Font::Family(branding.font);
         let brand = cards::Brand { name: branding.name, logo, colors: branding.colors, font };
-        Ok(Self { folder, quality, brand, variation: variation(style), warnings })
+        let headline_font = Some(branding.headline_font).filter(|family| !family.is_empty()).map(cards::Font::Family);
+        Ok(Self { folder, quality, brand, headline_font, variation: variation(style), warnings })
     }
 
     /// The slide as a JPEG in each size, because Instagram and TikTok take no PNG. It is slide `index` of `count`.
@@ -98,7 +100,8 @@ impl Painter {
                 size: cards::Size { width: size.width, height: size.height },
                 slide: (count > 1).then(|| cards::Slide { number: narrow(index + 1), count: narrow(count) }),
             };
-            let rendered = cards::render(&card).map_err(|error| internal(&error))?;
+            let rendered = cards::render_with_headline_font(&card, self.headline_font.as_ref())
+                .map_err(|error| internal(&error))?;
             files.push(rendered.jpeg().map_err(|error| internal(&error))?);
             for warning in rendered.findings.into_iter().filter_map(|finding| warning(finding, index)) {
                 if !self.warnings.contains(&warning) {

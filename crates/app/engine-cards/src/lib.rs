@@ -10,6 +10,7 @@ mod pictures;
 mod render;
 mod templates;
 
+pub use cards::font_families;
 use contract::ApiError;
 use domain::Reject;
 use domain::document::FieldError;

@@ -94,7 +94,7 @@ async fn new_card(call: &Call, slides: Vec<Slide>, style: Style) -> Result<Image
         let template = built_in(slide.template.trim())?;
         check_fields(template, &slide.fields)?;
         let (slide, photo_alt) = prepared(call, slide).await?;
-        if let Some(field) = template.fields.iter().find(|one| one.required && !slide.fields.contains_key(&one.id)) {
+        if let Some(field) = template.fields.iter().find(|one| one.required && slide.lacks(&one.id)) {
             return Err(invalid(FieldError::new(&field.id, Problem::Empty)));
         }
         card.alts.push(alt_text(&slide, &photo_alt)?);

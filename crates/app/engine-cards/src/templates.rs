@@ -83,7 +83,8 @@ fn view(template: &cards::Template, has_font: bool) -> TemplateView {
 #[handler]
 async fn list_card_templates(call: &Call, command: ListCardTemplates) -> Result<CardTemplates, ApiError> {
     let call = call.for_persona(command.persona.or(call.persona())).await?;
-    let has_font = !crate::brand::of(&call).await?.font.is_empty();
+    let brand = crate::brand::of(&call).await?;
+    let has_font = !brand.font.is_empty() || !brand.headline_font.is_empty();
     let built_in = cards::templates().iter().map(|template| view(template, has_font)).collect();
     Ok(CardTemplates { built_in, saved: call.documents().await? })
 }

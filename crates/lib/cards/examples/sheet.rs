@@ -17,6 +17,7 @@ struct Case {
     name: String,
     colors: Vec<cards::Rgb>,
     font: String,
+    headline_font: Option<String>,
     logo: Option<String>,
     photo: Option<String>,
     variation: Variation,
@@ -37,6 +38,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         let logo = case.logo.as_ref().map(picture).transpose()?;
         let photo = case.photo.as_ref().map(picture).transpose()?.map(|picture| Photo { picture, focus: (0.5, 0.4) });
         let brand = &Brand { name: case.name, logo, colors: case.colors, font: Font::Family(case.font) };
+        let headline = case.headline_font.map(Font::Family);
         let ids = cards::templates().iter().map(|template| &template.id).enumerate();
         for (index, id) in ids.filter(|(_, id)| only.is_empty() || only.contains(id)) {
             let template = &Template::parse(&fs::read_to_string(format!("templates/{id}.json"))?)?;
@@ -44,7 +46,8 @@ fn main() -> Result<(), Box<dyn Error>> {
             let slide = slides.into_iter().find(|(slide, _)| slide == id).map(|(_, number)| Slide { number, count: 7 });
             for &size in if case.sizes.is_empty() { &Size::ALL[..] } else { &case.sizes } {
                 let (variation, fields, photo) = (&case.variation, &case.fields, photo.as_ref());
-                let card = cards::render(&Card { template, variation, fields, photo, brand, size, slide })?;
+                let card = Card { template, variation, fields, photo, brand, size, slide };
+                let card = cards::render_with_headline_font(&card, headline.as_ref())?;
                 let file = card.encode()?;
                 let extension = if file.format == Format::Png { "png" } else { "jpg" };
                 let path = format!("{folder}/{name}-{index:02}-{id}-{}x{}.{extension}", size.width, size.height);

@@ -1,11 +1,11 @@
 //! Lays out a template's nodes, and finds the largest text that fits.
 
-use crate::FieldKind;
 use crate::color::Palette;
 use crate::content::{Content, Value};
 use crate::scene::{Block, Icon, Kind};
 use crate::template::{FontRole, Mark, Node, Role, TextSpec};
 use crate::text::{CAP_HEIGHT, DESCENT, Look, Typesetter};
+use crate::{FieldKind, Picture};
 
 /// Text at this step is still comfortable, so white space gives way before the text gets smaller than that.
 pub const COMFORTABLE: f32 = 0.3;
@@ -44,8 +44,9 @@ pub struct Body<'a> {
     pub is_centered: bool,
     pub has_columns: bool,
     pub has_portrait: bool,
-    /// The logo's width by its height.
-    pub logo: Option<f32>,
+    pub logo: Option<Picture>,
+    /// Of the point that a slide makes.
+    pub number: Option<u32>,
     pub name: String,
     /// Of the headline that was laid out last. Infinite without one.
     pub headline_size: f32,
@@ -114,12 +115,16 @@ impl Body<'_> {
             Node::Rule { width: own, height, color } => {
                 Block::fill(own.map_or(width, |own| fit.length(own).min(width)), *height, self.palette.get(*color), 0.0)
             }
+            Node::Number(side) => match self.number {
+                Some(number) => self.disc(number, fit.length(*side)),
+                None => Block::fill(fit.length(120.0), 12.0, self.palette.get(Role::Fill), 0.0),
+            },
             Node::QuoteMark(height) => {
                 let icon = Kind::Icon { color: self.palette.get(Role::Fill), icon: Icon::Quote };
                 Block::of(fit.length(*height) * 1.3, fit.length(*height), icon)
             }
             Node::Brand(height) => {
-                let parts = self.brand(fit.length(*height), 36.0 * fit.scale, width);
+                let parts = self.brand(fit.length(*height), 40.0 * fit.scale, width);
                 Block::stack(parts.into_iter().map(|part| (fit.length(28.0), part)), self.is_centered)
             }
             Node::Row(nodes) => self.row(nodes, fit, width),
@@ -144,10 +149,11 @@ impl Body<'_> {
 
     /// The logo and the name, as far as there are any. Together they are at most `width` wide.
     pub fn brand(&mut self, logo_height: f32, size: f32, width: f32) -> Vec<Block> {
-        let logo = self.logo.map(|ratio| {
+        let logo = self.logo.clone().map(|logo| {
             // a wide logo of the same height would look much larger
-            let height = (logo_height / ratio.max(1.0).powf(0.25)).min(width * 0.5 / ratio);
-            Block::of(height * ratio, height, Kind::Logo)
+            let ratio = logo.ratio();
+            let height = (logo_height / ratio.max(0.7).powf(0.42)).min(width * 0.6 / ratio);
+            Block::of(height * ratio, height, Kind::Logo(logo))
         });
         let room = width - logo.as_ref().map_or(0.0, |logo| logo.width + size);
         let name = (!self.name.is_empty()).then(|| {
@@ -190,6 +196,7 @@ impl Body<'_> {
     /// The fit's size, or less if that keeps words whole or saves lines. `padding` is in em, and is taken from the width.
     fn size(&mut self, spec: &TextSpec, value: &Value<'_>, fit: Fit, width: f32, padding: f32) -> f32 {
         let [least, most] = spec.size.map(|size| size * fit.scale);
+        let most = most * self.typesetter.proportions(spec.font).scale;
         let paragraphs: Vec<_> =
             value.paragraphs.iter().map(|text| self.typesetter.paragraph(text, spec.font)).collect();
         let widest = paragraphs.iter().map(|paragraph| paragraph.widest_word()).fold(0.0, f32::max);
@@ -268,6 +275,15 @@ impl Body<'_> {
         blocks
     }
 
+    fn disc(&mut self, number: u32, side: f32) -> Block {
+        let (patch, color) = self.palette.patch(Role::Fill);
+        let look = Look { field: None, font: FontRole::Bold, size: side * 0.52, color, is_centered: true };
+        let digits = optically_centered(self.typesetter.set(&number.to_string(), look, 4.0 * side, 1));
+        let mut disc = Block::fill(side, side, patch, side / 2.0);
+        disc.put((side - digits.width) / 2.0, (side - digits.height) / 2.0, digits);
+        disc
+    }
+
     /// Numbered items with rules between them.
     fn list(&mut self, spec: &TextSpec, value: &Value<'_>, fit: Fit, width: f32) -> Block {
         const INDENT: f32 = 2.1;
@@ -275,13 +291,9 @@ impl Body<'_> {
         let color = self.palette.get(spec.color);
         let look = Look { field: Some(&spec.field), font: spec.font, size, color, is_centered: false };
         let (side, gap) = (1.45 * size, size * (0.28 + 0.3 * fit.step));
-        let (disc, color) = self.palette.patch(Role::Fill);
         let mut rows = Vec::new();
         for (number, item) in (1..).zip(self.paragraphs(value, look, width - INDENT * size, fit.lines)) {
-            let look = Look { field: None, font: FontRole::Bold, size: size * 0.72, color, is_centered: true };
-            let digits = optically_centered(self.typesetter.set(&format!("{number}"), look, width, 1));
-            let mut row = Block::fill(side, side, disc, side / 2.0);
-            row.put((side - digits.width) / 2.0, (side - digits.height) / 2.0, digits);
+            let mut row = self.disc(number, side);
             row.put(INDENT * size, (side - CAP_HEIGHT * size) / 2.0, item);
             rows.push(row);
         }

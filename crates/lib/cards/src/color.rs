@@ -5,13 +5,14 @@ use crate::{Finding, Rgb, Scheme};
 
 /// WCAG 2's ratio for normal text. Headlines keep it too, since feeds show cards small.
 pub const CONTRAST_MIN: f32 = 4.5;
-/// Leaves room for a soft shape behind the text.
-const CONTRAST_SAFE: f32 = 4.7;
 
 pub const WHITE: Rgb = [255; 3];
 pub const BLACK: Rgb = [0; 3];
 const PAPER: Rgb = [254, 253, 251];
-const NEAR_BLACK: Rgb = [16, 17, 20];
+/// For a brand without a pale colour. A tint of red or brown would be pink.
+const WARM_PAPER: Rgb = [247, 243, 236];
+const COOL_PAPER: Rgb = [248, 249, 251];
+pub const NEAR_BLACK: Rgb = [16, 17, 20];
 /// For a brand without colours.
 const DEFAULT: Rgb = [43, 71, 201];
 
@@ -47,12 +48,30 @@ pub fn opposite(color: Rgb) -> Rgb {
     if contrast(color, WHITE) >= contrast(color, BLACK) { WHITE } else { BLACK }
 }
 
+/// 0 for a grey.
+fn chroma([red, green, blue]: Rgb) -> u8 {
+    red.max(green).max(blue) - red.min(green).min(blue)
+}
+
+/// Whether a shape of one colour shows on the other.
+pub fn differs(one: Rgb, other: Rgb) -> bool {
+    contrast(one, other) >= 1.35 || one.into_iter().zip(other).any(|(one, other)| one.abs_diff(other) >= 90)
+}
+
+/// The brand's darkest colour, if that is dark enough for running text.
+pub fn own_dark(brand: &[Rgb]) -> Option<Rgb> {
+    let darkest = brand.iter().copied().min_by(|one, other| luminance(*one).total_cmp(&luminance(*other)));
+    darkest.filter(|color| contrast(*color, WHITE) >= 8.0)
+}
+
 #[derive(Debug, Clone, Copy)]
 pub struct Palette {
     pub background: Rgb,
     pub ink: Rgb,
     /// The brand's darkest colour, or nearly black.
     pub dark: Rgb,
+    main: Rgb,
+    heading: Rgb,
     muted: Rgb,
     accent: Rgb,
     fill: Rgb,
@@ -64,12 +83,10 @@ impl Palette {
     pub fn new(scheme: Scheme, brand: &[Rgb], is_on_photo: bool, findings: &mut Vec<Finding>) -> Self {
         let colors = if brand.is_empty() { &[DEFAULT] } else { brand };
         let main = colors.first().copied().unwrap_or(DEFAULT);
-        let is_pale = contrast(main, WHITE) < 3.0;
-        let own_dark = colors.iter().copied().find(|color| contrast(*color, WHITE) >= 12.0);
-        let dark = own_dark.unwrap_or_else(|| mix(NEAR_BLACK, main, if is_pale { 0.04 } else { 0.13 }));
-        // a tint of a dark colour would be grey, so the colour is brightened first
-        let brightest = main.into_iter().max().unwrap_or(0).max(1);
-        let vivid = main.map(|channel| (f32::from(channel) * (200.0 / f32::from(brightest)).clamp(1.0, 2.5)) as u8);
+        let own = |suits: &dyn Fn(Rgb) -> bool| colors.iter().copied().find(|color| suits(*color));
+        let dark = own_dark(colors).unwrap_or_else(|| mix(NEAR_BLACK, main, 0.05));
+        let pale = own(&|color| (1.04..1.7).contains(&contrast(color, WHITE)) && chroma(color) < 80);
+        let [red, _, blue] = main;
         let mut adjusted = |from: Rgb, to: Rgb| {
             if from != to && !brand.is_empty() {
                 findings.push(Finding::ColorAdjusted { from, to });
@@ -78,51 +95,58 @@ impl Palette {
         };
         let against_white = |least: f32| move |color| contrast(color, WHITE) >= least;
         let background = match scheme {
-            Scheme::Brand | Scheme::Dark if is_on_photo && (is_pale || scheme == Scheme::Dark) => mix(dark, BLACK, 0.5),
-            Scheme::Brand if is_on_photo => toward(main, BLACK, against_white(14.0)),
+            Scheme::Brand | Scheme::Dark if is_on_photo => toward(dark, BLACK, against_white(17.0)),
             // white on a slightly darker colour looks better than black on a middle one
-            Scheme::Brand if contrast(main, WHITE) >= 3.5 => adjusted(main, toward(main, BLACK, against_white(4.55))),
+            Scheme::Brand if contrast(main, WHITE) >= 3.9 => {
+                adjusted(main, toward(main, BLACK, against_white(CONTRAST_MIN)))
+            }
             Scheme::Brand => main,
-            Scheme::Light => mix(PAPER, main, 0.015),
-            Scheme::Dark if dark == main => mix(dark, BLACK, 0.55),
+            Scheme::Light => own(&|color| contrast(color, WHITE) < 1.04).unwrap_or(PAPER),
+            Scheme::Dark if dark == main => mix(dark, BLACK, 0.45),
             Scheme::Dark => dark,
-            Scheme::Tint => toward(PAPER, mix(PAPER, vivid, 0.35), |color| contrast(color, PAPER) >= 1.14),
+            Scheme::Tint => pale.unwrap_or(if red >= blue { WARM_PAPER } else { mix(COOL_PAPER, main, 0.03) }),
         };
         let is_dark = contrast(background, WHITE) >= CONTRAST_MIN;
-        let reads = |color| contrast(color, background) >= CONTRAST_SAFE;
-        let ink = if is_dark { WHITE } else { toward(dark, BLACK, reads) };
-        let is_plain = scheme != Scheme::Brand || is_on_photo;
-        let near = contrast(main, background) >= if is_dark { 1.5 } else { 2.6 };
-        let accent = match colors.iter().copied().find(|color| reads(*color)) {
-            _ if is_on_photo => ink,
-            Some(color) if color == main => main,
-            // a pale colour turns muddy when it is darkened, and another of the brand's is better than a lightened one
-            other if is_plain && near && (other.is_none() || !is_dark) => {
-                adjusted(main, toward(main, opposite(background), reads))
-            }
-            other => other.unwrap_or(ink),
+        let reads = |color| contrast(color, background) >= CONTRAST_MIN;
+        let ink = match is_dark {
+            true => pale.filter(|pale| !is_on_photo && contrast(*pale, WHITE) < 1.3 && reads(*pale)).unwrap_or(WHITE),
+            false => toward(dark, BLACK, reads),
         };
-        let shows = |color: &Rgb| contrast(*color, background) >= if is_plain && !is_dark { 1.25 } else { 2.0 };
-        let fill = colors.iter().copied().find(shows).unwrap_or(accent);
+        let is_plain = scheme != Scheme::Brand && !is_on_photo;
+        let heading = if is_plain && !is_dark && reads(main) { main } else { ink };
+        // a pale colour turns muddy when it is darkened, and a dark one turns pastel
+        let is_near = is_plain && contrast(main, background) >= if is_dark { 2.4 } else { 3.0 };
+        let accent = match own(&|color| reads(color) && color != ink && chroma(color) >= 40) {
+            _ if is_on_photo => ink,
+            Some(color) => color,
+            None if is_near => adjusted(main, toward(main, opposite(background), reads)),
+            None => ink,
+        };
+        let shows = |color| contrast(color, background) >= 2.2 || (is_plain && !is_dark && differs(color, background));
+        let fill =
+            own(&|color| shows(color) && color != heading && chroma(color) >= 40).or(own(&shows)).unwrap_or(accent);
         let soft = match (is_plain, is_dark) {
-            (true, false) => vivid,
-            (false, true) if luminance(background) >= 0.03 => BLACK,
+            (true, false) => mix(fill, background, 0.3),
+            (false, true) if luminance(background) >= 0.06 => BLACK,
             _ => WHITE,
         };
         let soft = toward(background, soft, |color| contrast(color, background) >= if is_dark { 1.15 } else { 1.1 });
+        let main = if differs(main, background) { main } else { fill };
         let reads_well = |color| contrast(color, background).min(contrast(color, soft)) >= 6.0;
-        let muted = if is_on_photo { ink } else { toward(mix(ink, background, 0.26), ink, reads_well) };
-        Self { background, ink, dark, muted, accent, fill, soft }
+        let muted = if is_on_photo { ink } else { toward(mix(ink, background, 0.12), ink, reads_well) };
+        Self { background, ink, dark, main, heading, muted, accent, fill, soft }
     }
 
     pub fn get(&self, role: Role) -> Rgb {
         match role {
             Role::Ink => self.ink,
+            Role::Heading => self.heading,
+            Role::Main => self.main,
             Role::Muted => self.muted,
             Role::Accent => self.accent,
             Role::Fill => self.fill,
             Role::Soft => self.soft,
-            Role::Line => mix(self.background, self.ink, if self.ink == WHITE { 0.3 } else { 0.15 }),
+            Role::Line => mix(self.background, self.ink, if opposite(self.ink) == BLACK { 0.3 } else { 0.18 }),
         }
     }
 
@@ -131,7 +155,7 @@ impl Palette {
         let color = self.get(role);
         let reads_on = |text: Rgb| move |patch| contrast(patch, text) >= CONTRAST_MIN;
         match contrast(color, WHITE) {
-            3.5.. => (toward(color, BLACK, reads_on(WHITE)), WHITE),
+            3.9.. => (toward(color, BLACK, reads_on(WHITE)), WHITE),
             _ if reads_on(self.background)(color) => (color, self.background),
             _ => (color, toward(self.dark, BLACK, reads_on(color))),
         }

@@ -8,12 +8,18 @@ mod color;
 mod color_glyphs;
 mod contact_sheet;
 mod content;
+mod decoration;
 mod glyphs;
+mod logo;
 mod page;
 mod paint;
 mod picture;
+mod points;
+mod proportions;
 mod scene;
 mod split;
+mod subtitle_lines;
+pub mod subtitles;
 mod template;
 mod text;
 mod variation;
@@ -22,11 +28,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+pub use shaping::font_families;
 
 pub use self::color::{CONTRAST_MIN, contrast};
 pub use self::contact_sheet::ContactSheet;
 pub use self::content::words;
+pub use self::logo::Stamp;
 pub use self::picture::{Encoded, Format, Picture};
+pub use self::points::split_by_point;
 pub use self::split::{SlideText, TooLong, split};
 pub use self::template::{Field, FieldKind, PhotoUse, Template, template, templates};
 pub use self::variation::{Align, Scheme, Typeface, Variation};
@@ -185,16 +194,25 @@ pub enum Error {
 /// # Errors
 /// The size is out of range.
 pub fn render(card: &Card<'_>) -> Result<Rendered, Error> {
+    render_with_headline_font(card, None)
+}
+
+/// As [`render`]. With a `headline` font, the brand's font sets only the other text. The family "DM Serif Display" is bundled.
+///
+/// # Errors
+/// The size is out of range.
+pub fn render_with_headline_font(card: &Card<'_>, headline: Option<&Font>) -> Result<Rendered, Error> {
     if !card.size.is_allowed() {
         return Err(Error::Size);
     }
     let mut findings = Vec::new();
-    let content = content::Content::new(card.template, card.variation, card.fields);
+    let mut content = content::Content::new(card.template, card.variation, card.fields);
+    let number = page::take_number(card, &mut content);
     let damaged = || Error::Encode("a bundled font is damaged".to_owned());
-    let mut typesetter = text::Typesetter::new(card, &content, &mut findings).ok_or_else(damaged)?;
-    let scene = page::lay_out(card, &content, &mut typesetter, &mut findings);
-    let (rgb, texts) = paint::paint(&scene, card, &mut typesetter.fonts, &mut findings).ok_or(Error::Size)?;
-    for shaping::Missing { script, characters, font } in typesetter.fonts.missing_by_script() {
+    let mut typesetter = text::Typesetter::new(card, headline, &content, &mut findings).ok_or_else(damaged)?;
+    let scene = page::lay_out(card, &content, number, &mut typesetter, &mut findings);
+    let (rgb, texts) = paint::paint(&scene, card, &mut typesetter, &mut findings).ok_or(Error::Size)?;
+    for shaping::Missing { script, characters, font } in typesetter.missing() {
         findings.push(Finding::MissingGlyphs { script, characters, font });
     }
     let has_photo = scene.items.iter().any(|item| matches!(item.kind, scene::Kind::Photo { .. }));

@@ -1,21 +1,31 @@
 //! Divides a card among its photo, its text and its footer.
 
 use crate::body::{Body, COMFORTABLE, Fit, optically_centered};
-use crate::color::Palette;
+use crate::color::{Palette, WHITE, mix, own_dark};
 use crate::content::{self, Content};
+use crate::decoration::{self, Decorator};
+use crate::logo::Logo;
 use crate::scene::{Area, Block, Icon, Item, Kind, Scene};
 use crate::template::{Decoration, FontRole, Mark, Node, PhotoPlace, Role};
 use crate::text::{Look, Typesetter};
-use crate::{Align, Card, Finding, PhotoUse, Slide};
+use crate::{Align, Card, Finding, PhotoUse, Picture, Scheme, Slide, points};
 
-const SIDE: f32 = 1080.0;
-const FOOTER_HEIGHT: f32 = 72.0;
-const FOOTER_GAP: f32 = 22.0;
-const NAME_SIZE: f32 = 31.0;
+pub const SIDE: f32 = 1080.0;
+const ARROW_HEIGHT: f32 = 76.0;
+/// Of a square logo: as a rule, where there is little room, and under a text that would otherwise be cut.
+const LOGO_HEIGHTS: [f32; 3] = [160.0, 132.0, 72.0];
+/// Above and below the footer in its band.
+const BAND_PADDING: f32 = 34.0;
+/// Between a photo and its panel.
+const STRIPE: f32 = 14.0;
+/// X and Mastodon show two or three pictures in upright tiles, which cut up to an eighth off each side of a square.
+const TILE_MARGIN: f32 = 148.0;
+const FOOTER_GAP: f32 = 26.0;
+const NAME_SIZE: f32 = 36.0;
 /// Makes a button about as high as the footer.
 const BUTTON_STEP: f32 = 0.5;
 /// Around an inset photo or a sheet.
-const BORDER: f32 = 36.0;
+pub const BORDER: f32 = 36.0;
 /// The shares of a story's height that Instagram and Facebook cover with their own controls.
 const STORY_TOP: f32 = 0.14;
 const STORY_BOTTOM: f32 = 0.18;
@@ -23,9 +33,50 @@ const STORY_BOTTOM: f32 = 0.18;
 const PANEL_SHARES: [f32; 5] = [0.54, 0.47, 0.4, 0.33, 0.26];
 const NAME_CHARACTERS_MAX: usize = 200;
 
+/// Takes the number off a slide's headline, if the template draws it apart.
+pub fn take_number(card: &Card<'_>, content: &mut Content<'_>) -> Option<u32> {
+    card.template.layout.body.iter().find(|node| matches!(node, Node::Number(_)))?;
+    let headline = content.0.iter_mut().find(|value| value.field.id == "headline")?.paragraphs.first_mut()?;
+    // a higher number is the day of a date
+    let count = card.slide?.count;
+    let (number, rest) = points::numbered(headline).filter(|(number, _)| *number <= count)?;
+    *headline = rest.to_owned();
+    Some(number)
+}
+
+fn palette(card: &Card<'_>, is_on_photo: bool, findings: &mut Vec<Finding>) -> Palette {
+    let colors = &card.brand.colors;
+    let is_dark = own_dark(colors).is_some_and(|dark| colors.first() == Some(&dark));
+    let scheme = match (card.variation.scheme, card.template.scheme) {
+        (Some(scheme), _) => scheme,
+        (None, Scheme::Dark) if is_dark => Scheme::Brand,
+        (None, scheme) => scheme,
+    };
+    Palette::new(scheme, colors, is_on_photo, findings)
+}
+
+/// Where the background would hide the logo, the footer gets a band with the returned colours, or else the logo gets a tile.
+fn backed(
+    logo: &Logo,
+    card: &Card<'_>,
+    palette: &Palette,
+    is_on_photo: bool,
+    takes_band: bool,
+) -> (Picture, Option<Palette>) {
+    // a little of the photo shows through the scrim
+    let behind = [mix(palette.background, WHITE, if is_on_photo { 0.12 } else { 0.0 })];
+    let bands = [Scheme::Tint, Scheme::Light, Scheme::Brand, Scheme::Dark]
+        .map(|scheme| Palette::new(scheme, &card.brand.colors, false, &mut Vec::new()));
+    match logo.backing(&behind, &bands, |band| band.background).filter(|_| takes_band) {
+        Some(band) => (logo.picture.clone(), Some(band)),
+        None => (logo.on(&behind, palette.dark), None),
+    }
+}
+
 pub fn lay_out(
     card: &Card<'_>,
     content: &Content<'_>,
+    number: Option<u32>,
     typesetter: &mut Typesetter,
     findings: &mut Vec<Finding>,
 ) -> Scene {
@@ -39,12 +90,14 @@ pub fn lay_out(
     let has_photo = card.photo.is_some() && template.photo != PhotoUse::None;
     let place = layout.photo.filter(|_| has_photo);
     let is_on_photo = place == Some(PhotoPlace::Background);
-    let palette = Palette::new(variation.scheme.unwrap_or(template.scheme), &brand.colors, is_on_photo, findings);
-    let logo =
-        brand.logo.as_ref().filter(|_| !variation.hide_logo).and_then(|logo| logo.as_logo()).map(|logo| logo.ratio());
+    let palette = palette(card, is_on_photo, findings);
+    let has_brand = !layout.body.iter().any(|node| matches!(node, Node::Brand(_)));
+    let logo = brand.logo.as_ref().filter(|_| !variation.hide_logo).and_then(Picture::as_logo);
     let name = content::clean(&brand.name.chars().take(NAME_CHARACTERS_MAX).collect::<String>());
     // a wide logo spells the name already, but no handle or address
-    let is_spelled = logo.is_some_and(|ratio| ratio > 2.5) && !name.contains(['@', '.']);
+    let is_spelled = logo.is_some_and(|logo| logo.picture.ratio() > 2.2) && !name.split(' ').any(is_address);
+    let (logo, band) = logo.map(|logo| backed(logo, card, &palette, is_on_photo, has_brand && !is_story(page))).unzip();
+    let band = band.flatten();
     let is_mirrored = typesetter.is_right_to_left();
     let mut body = Body {
         content,
@@ -54,16 +107,20 @@ pub fn lay_out(
         has_columns: is_wide && place.is_none(),
         has_portrait: has_photo && place.is_none(),
         logo,
+        number,
         headline_size: f32::INFINITY,
         name: if variation.hide_name || is_spelled { String::new() } else { name },
     };
 
     let slide = card.slide.filter(|slide| (1..=slide.count).contains(&slide.number));
     let shapes = if place.is_some() { &[] } else { layout.shapes.as_slice() };
-    let mut items: Vec<Item> = shapes.iter().flat_map(|shape| decoration(*shape, page, &palette, slide)).collect();
     let has_sheet = shapes.iter().any(|shape| matches!(shape, Decoration::Sheet { .. }));
-    let safe = safe_area(page, if is_wide { 72.0 } else { 88.0 } + if has_sheet { BORDER / 2.0 } else { 0.0 });
-    let has_brand = !layout.body.iter().any(|node| matches!(node, Node::Brand(_)));
+    let mut safe = safe_area(page, if is_wide { 72.0 } else { 88.0 } + if has_sheet { BORDER / 2.0 } else { 0.0 });
+    if card.size.width == card.size.height && slide.is_some_and(|slide| (2..=3).contains(&slide.count)) {
+        (safe.x, safe.width) = (TILE_MARGIN, page.width - 2.0 * TILE_MARGIN);
+    }
+    let [large, small, least] = LOGO_HEIGHTS;
+    let logo_height = if is_wide || place.is_some() { small } else { large };
     let (mut nodes, mut fill) = (layout.body.clone(), if is_wide { layout.fill.max(0.9) } else { layout.fill });
     if place.is_some() {
         nodes.retain(|node| !matches!(node, Node::Space(_)));
@@ -79,7 +136,7 @@ pub fn lay_out(
     // under a photo, a button beside the brand leaves the photo more room
     let is_under_photo = place.is_some() && !is_on_photo && !is_wide && !body.is_centered && slide.is_none();
     let button = button_at_end(&nodes).filter(|at| {
-        let brand = Block::beside(body.brand(FOOTER_HEIGHT, NAME_SIZE, safe.width), FOOTER_GAP);
+        let brand = Block::beside(body.brand(logo_height, NAME_SIZE, safe.width), FOOTER_GAP);
         let button = body.stack(nodes.get(*at..).unwrap_or_default(), Fit::at(BUTTON_STEP), safe.width, 0.0);
         is_under_photo && !brand.items.is_empty() && brand.width + 3.0 * FOOTER_GAP + button.width <= safe.width
     });
@@ -87,35 +144,66 @@ pub fn lay_out(
     // a photo behind the text is worth smaller text
     let wanted = if is_on_photo { COMFORTABLE / 3.0 } else { COMFORTABLE };
 
-    let mut arrange = |share: f32| {
-        let (photo, column) = divide(page, safe, place, share, is_wide);
-        let footer = footer(&mut body, column.width, has_brand, slide, button.as_slice());
-        let below = if footer.items.is_empty() { 0.0 } else { footer.height + if is_wide { 44.0 } else { 60.0 } };
+    let mut arrange = |share: f32, logo_height: f32| {
+        let (photo, mut column) = divide(page, safe, place, share, is_wide);
+        body.palette = band.unwrap_or(palette);
+        let mut footer = footer(&mut body, column.width, has_brand.then_some(logo_height), slide, button.as_slice());
+        body.palette = palette;
+        let gap = if is_wide { 40.0 } else { 56.0 };
+        let mut below = if footer.items.is_empty() { 0.0 } else { footer.height + gap };
+        if band.is_some() {
+            footer.texts().for_each(|(_, text)| text.is_on_patch = true);
+            column.height = page.height - BAND_PADDING - column.y;
+            below += BAND_PADDING + if has_sheet { BORDER } else { 0.0 };
+        } else if body.logo.is_some() && has_brand && !is_story(page) {
+            // a logo brings some white space of its own
+            column.height += 20.0;
+        }
         let text_width = column.width * if is_on_photo && is_wide { 0.8 } else { 1.0 };
         let room = Area { width: text_width, height: column.height - below, ..column };
         (body.fit(&nodes, room.width, room.height, fill, wanted), photo, column, room, footer)
     };
     let mut shares = PANEL_SHARES.into_iter().skip(usize::from(is_wide));
-    let mut arranged = arrange(shares.next().unwrap_or_default());
+    let mut taken = shares.next().unwrap_or_default();
+    let mut arranged = arrange(taken, logo_height);
     for share in shares.filter(|_| place.is_some() && !is_on_photo) {
         // the photo gives up the first half of its spare room more readily than the second
-        if arranged.0.step >= COMFORTABLE + (share - 0.3).max(-0.15) * 1.5 {
+        if arranged.0.step >= COMFORTABLE + (share - 0.34).max(-0.15) * 1.5 {
             break;
         }
-        arranged = arrange(share);
+        (arranged, taken) = (arrange(share, logo_height), share);
+    }
+    if arranged.0.step <= 0.0 {
+        arranged = arrange(taken, least);
     }
     let (fit, photo, column, room, footer) = arranged;
     let text = body.stack(&nodes, fit, room.width, room.height);
     let mut front = Block::default();
     front.put(column.x + if body.is_centered { (column.width - text.width) / 2.0 } else { 0.0 }, room.y, text);
-    front.put(column.x, column.bottom() - footer.height, footer);
+    let footer_top = column.bottom() - footer.height;
+    front.put(column.x, footer_top, footer);
 
+    let above = Area { height: if band.is_some() { footer_top - BAND_PADDING } else { page.height }, ..page };
+    let decorator =
+        Decorator { page: above, sheet: sheet(above), palette, brand: &brand.colors, slide, content: &front.items };
+    let mut items: Vec<Item> = shapes.iter().flat_map(|shape| decorator.draw(*shape)).collect();
+    let band = || band.map(|band| decoration::fill(Area { y: above.height, ..page }, band.background, 0.0));
+    items.extend(band().filter(|_| !is_on_photo));
     let radius = if place == Some(PhotoPlace::Inset) { 28.0 } else { 0.0 };
     items.extend(photo.map(|area| Item { area, kind: Kind::Photo { radius } }));
+    if let Some(photo) = photo.filter(|_| place == Some(PhotoPlace::Panel)) {
+        let edge = if is_wide {
+            Area { width: STRIPE, ..photo }
+        } else {
+            Area { y: photo.bottom() - STRIPE, height: STRIPE, ..photo }
+        };
+        items.extend(decorator.stripe(edge));
+    }
     let top = front.texts().filter(|(_, text)| !text.is_on_patch).map(|(area, _)| area.y).reduce(f32::min);
     if let Some(top) = top.filter(|_| is_on_photo) {
         items.push(Item { area: Area { y: top, height: page.height - top, ..page }, kind: Kind::Scrim });
     }
+    items.extend(band().filter(|_| is_on_photo));
     for value in &content.0 {
         if value.is_cut || front.texts().any(|(_, text)| text.is_cut && text.field.as_ref() == Some(&value.field.id)) {
             findings.push(Finding::TextCut { field: value.field.id.clone() });
@@ -131,9 +219,17 @@ fn button_at_end(nodes: &[Node]) -> Option<usize> {
     matches!(nodes.get(at)?, Node::Text(text) if text.mark == Some(Mark::Button)).then_some(at)
 }
 
+fn is_address(word: &str) -> bool {
+    word.trim_end_matches('.').contains(['@', '.'])
+}
+
+fn is_story(page: Area) -> bool {
+    page.height >= page.width * 1.7
+}
+
 fn safe_area(page: Area, margin: f32) -> Area {
     let area = page.inset(margin);
-    if page.height < page.width * 1.7 {
+    if !is_story(page) {
         return area;
     }
     Area { y: page.height * STORY_TOP, height: page.height * (1.0 - STORY_TOP - STORY_BOTTOM), ..area }
@@ -158,42 +254,24 @@ fn divide(page: Area, safe: Area, place: Option<PhotoPlace>, share: f32, is_wide
     }
 }
 
-fn decoration(shape: Decoration, page: Area, palette: &Palette, slide: Option<Slide>) -> Vec<Item> {
-    let fill = |area, color, radius| Item { area, kind: Kind::Fill { color, radius } };
-    match shape {
-        Decoration::Circle { at: [x, y], radius, line, color } => {
-            let scale = page.height.min(page.width) / SIDE;
-            let (radius, line) = (radius * scale, line.map(|line| line * scale));
-            let area = Area::new(x * page.width, y * page.height, 0.0, 0.0).inset(-radius);
-            let color = palette.get(color);
-            vec![line.map_or(fill(area, color, radius), |line| Item { area, kind: Kind::Ring { color, line } })]
-        }
-        Decoration::Bar { height, color } => {
-            let width = page.width * slide.map_or(1.0, |slide| slide.number as f32 / slide.count as f32);
-            let track = fill(Area { height, ..page }, palette.get(Role::Soft), 0.0);
-            vec![track, fill(Area { width, height, ..page }, palette.get(color), 0.0)]
-        }
-        Decoration::Sheet { color } => {
-            let sheet = Area { x: BORDER, width: page.width - 2.0 * BORDER, ..safe_area(page, BORDER) };
-            let reach = if sheet.y > BORDER { 2.0 * BORDER } else { 0.0 };
-            let sheet = Area { y: sheet.y - reach, height: sheet.height + 2.0 * reach, ..sheet };
-            vec![fill(page, palette.get(color), 0.0), fill(sheet, palette.background, 28.0)]
-        }
-    }
+fn sheet(page: Area) -> Area {
+    let sheet = safe_area(page, BORDER);
+    let reach = if is_story(page) { 2.0 * BORDER } else { 0.0 };
+    Area { y: sheet.y - reach, height: sheet.height + 2.0 * reach, ..sheet }
 }
 
-/// The brand at the start. At the end is a button, or the slide's number and an arrow to the next.
-fn footer(body: &mut Body<'_>, width: f32, has_brand: bool, slide: Option<Slide>, button: &[Node]) -> Block {
+/// The brand at the start, if its logo has a height. At the end is a button, or the slide's number and an arrow to the next.
+fn footer(body: &mut Body<'_>, width: f32, logo_height: Option<f32>, slide: Option<Slide>, button: &[Node]) -> Block {
     let mut end = vec![body.stack(button, Fit::at(BUTTON_STEP), width, 0.0)];
     if let Some(Slide { number, count }) = slide.filter(|slide| slide.number < slide.count) {
         let (disc, on_disc) = body.palette.patch(Role::Fill);
         let mut arrow = Block::default();
         let color = if number == 1 { on_disc } else { body.palette.get(Role::Accent) };
         if number == 1 {
-            arrow = Block::fill(FOOTER_HEIGHT * 1.7, FOOTER_HEIGHT, disc, FOOTER_HEIGHT / 2.0);
+            arrow = Block::fill(ARROW_HEIGHT * 1.7, ARROW_HEIGHT, disc, ARROW_HEIGHT / 2.0);
         } else {
             let color = body.palette.get(Role::Muted);
-            let look = Look { field: None, font: FontRole::Bold, size: 28.0, color, is_centered: false };
+            let look = Look { field: None, font: FontRole::Bold, size: 32.0, color, is_centered: false };
             end.push(optically_centered(body.typesetter.set(&format!("{number} / {count}"), look, width / 2.0, 1)));
         }
         let (x, y) = (((arrow.width - 42.0) / 2.0).max(0.0), ((arrow.height - 42.0) / 2.0).max(0.0));
@@ -203,7 +281,7 @@ fn footer(body: &mut Body<'_>, width: f32, has_brand: bool, slide: Option<Slide>
     let end = Block::beside(end.into_iter().filter(|block| !block.items.is_empty()), FOOTER_GAP);
     let room = width - if end.items.is_empty() { 0.0 } else { end.width + FOOTER_GAP };
     let start =
-        Block::beside(if has_brand { body.brand(FOOTER_HEIGHT, NAME_SIZE, room) } else { Vec::new() }, FOOTER_GAP);
+        Block::beside(logo_height.map(|height| body.brand(height, NAME_SIZE, room)).unwrap_or_default(), FOOTER_GAP);
     let height = start.height.max(end.height);
     let mut footer = Block::default();
     let x = if body.is_centered && end.items.is_empty() { (width - start.width) / 2.0 } else { 0.0 };

@@ -4,9 +4,10 @@ use shaping::{Fonts, Run};
 use tiny_skia::{PathBuilder, Transform};
 
 use crate::canvas::{Backdrop, Canvas};
-use crate::color::{BLACK, CONTRAST_MIN, Palette, WHITE, contrast, mix, toward};
+use crate::color::{BLACK, CONTRAST_MIN, Palette, WHITE, mix, toward};
 use crate::scene::{Area, Kind, Scene, Text};
-use crate::{Card, DrawnText, Finding, Picture, Rgb, glyphs};
+use crate::text::Typesetter;
+use crate::{Card, DrawnText, Finding, Rgb, glyphs};
 
 /// Even a dark photo is calmed this much behind text.
 const SCRIM_OPACITY_MIN: f32 = 0.4;
@@ -18,7 +19,7 @@ const SCRIM_FADE: f32 = 0.3;
 pub fn paint(
     scene: &Scene,
     card: &Card<'_>,
-    fonts: &mut Fonts,
+    typesetter: &mut Typesetter,
     findings: &mut Vec<Finding>,
 ) -> Option<(Vec<u8>, Vec<DrawnText>)> {
     let mut canvas = Canvas::new(card.size, scene.palette.background)?;
@@ -48,10 +49,9 @@ pub fn paint(
                 }
             }
             Kind::Scrim => scrim(&mut canvas, area, &texts, &scene.palette),
-            Kind::Logo => {
-                if let Some(picture) = card.brand.logo.as_ref().and_then(Picture::as_logo) {
-                    logo(&mut canvas, picture, area, &scene.palette);
-                }
+            Kind::Logo(ref picture) => {
+                let (x, y, width, height) = whole_pixels(area);
+                canvas.image(&picture.within(width, height), x, y, 0.0);
             }
             Kind::Text(_) => {}
         }
@@ -64,7 +64,12 @@ pub fn paint(
         if color != text.color && card.brand.colors.contains(&text.color) && !findings.contains(&adjusted) {
             findings.push(adjusted);
         }
-        let lines = lines(&mut canvas, fonts, text, Pen { area, scale, color, is_mirrored: scene.is_mirrored });
+        let lines = lines(
+            &mut canvas,
+            typesetter.fonts(text.font),
+            text,
+            Pen { area, scale, color, is_mirrored: scene.is_mirrored },
+        );
         let bounds = [area.x, area.y, area.right(), area.bottom()];
         drawn.push(DrawnText { field: text.field.clone(), lines, font_size: text.size * scale, color, bounds });
     }
@@ -102,56 +107,6 @@ fn scrim(canvas: &mut Canvas, area: Area, texts: &[(Area, &Text)], palette: &Pal
     });
 }
 
-/// An opaque logo gets round corners. A transparent one gets a tile if much of its outline would vanish.
-fn logo(canvas: &mut Canvas, picture: &Picture, area: Area, palette: &Palette) {
-    let scaled = |area: Area| {
-        let (x, y, width, height) = whole_pixels(area);
-        picture.cover(width, height, (0.5, 0.5)).map(|image| (image, x, y))
-    };
-    let Some((image, x, y)) = scaled(area) else { return };
-    let radius = area.height.min(area.width) * 0.2;
-    let pixels = image.as_rgba8().map_or(&[][..], |image| image.as_raw().as_chunks::<4>().0);
-    let Backdrop { darkest, lightest } = canvas.backdrop(area);
-    let behind = mix(darkest, lightest, 0.5);
-    if pixels.iter().all(|pixel| matches!(pixel, [.., 250..=255])) {
-        // on nearly its own colour it would look like a stain
-        let difference = |corner: &Rgb| corner.iter().zip(behind).map(|(own, other)| own.abs_diff(other)).max();
-        if image.as_bytes().first_chunk().and_then(difference) < Some(28) {
-            let (_, _, width, height) = whole_pixels(area);
-            let (tile, line) = (Area::new(x as f32, y as f32, width as f32, height as f32), radius * 0.16);
-            canvas.rectangle(
-                tile.inset(-line),
-                mix(behind, palette.ink, if palette.ink == WHITE { 0.6 } else { 0.2 }),
-                radius + line,
-            );
-        }
-        return canvas.image(&image, x, y, radius);
-    }
-    let rows = pixels.chunks_exact(image.width() as usize).flat_map(|row| row.windows(3));
-    let outline: Vec<Rgb> = rows
-        .filter_map(|three| match three {
-            [[.., 0..=127], _, [red, green, blue, 128..=255]] | [[red, green, blue, 128..=255], _, [.., 0..=127]] => {
-                Some([*red, *green, *blue])
-            }
-            _ => None,
-        })
-        .collect();
-    let lost_on = |background: Rgb| outline.iter().filter(|color| contrast(**color, background) < 1.6).count();
-    let lost = lost_on(behind);
-    let tile = if lost_on(WHITE) <= lost_on(palette.dark) { WHITE } else { palette.dark };
-    if lost * 4 <= outline.len() || lost_on(tile) >= lost {
-        return canvas.image(&image, x, y, 0.0);
-    }
-    let padding = area.height.min(area.width) * 0.22;
-    let width = area.width - 2.0 * padding;
-    let height = width / picture.ratio();
-    let inner = Area::new(area.x + padding, area.y + (area.height - height) / 2.0, width, height);
-    canvas.rectangle(inner.inset(-padding), tile, radius);
-    if let Some((image, x, y)) = scaled(inner) {
-        canvas.image(&image, x, y, 0.0);
-    }
-}
-
 struct Pen {
     area: Area,
     scale: f32,
@@ -187,7 +142,7 @@ fn lines(canvas: &mut Canvas, fonts: &mut Fonts, text: &Text, pen: Pen) -> Vec<S
         if text.is_struck {
             canvas.rectangle(Area::new(left, baseline - size * 0.38, width, size * 0.06), color, 0.0);
         }
-        drawn.push(words);
+        drawn.push(shaping::Paragraph::printed(&words));
     }
     drawn
 }

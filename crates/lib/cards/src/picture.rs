@@ -7,12 +7,11 @@ use image::codecs::png::{CompressionType, FilterType, PngEncoder};
 use image::{DynamicImage, ExtendedColorType, ImageEncoder, ImageReader, Limits, RgbImage, RgbaImage};
 use jpeg_encoder::{ColorType, SamplingFactor};
 
+use crate::logo::Logo;
 use crate::{Error, Size};
 
 const SIDE_MAX: u32 = 12_000;
 const DECODE_MAX: u64 = 256 * 1024 * 1024;
-/// A logo is never drawn larger than this.
-const LOGO_SIDE: u32 = 768;
 /// Every network takes an image of this size.
 const BYTES_WANTED: usize = 950_000;
 
@@ -23,7 +22,7 @@ pub struct Picture(Arc<Pixels>);
 struct Pixels {
     /// RGB or RGBA, with eight bits each.
     image: DynamicImage,
-    logo: OnceLock<Option<Picture>>,
+    logo: OnceLock<Option<Logo>>,
 }
 
 impl std::fmt::Debug for Picture {
@@ -51,7 +50,7 @@ impl Picture {
         Ok(Self::new(if image.color().has_alpha() { image.into_rgba8().into() } else { image.into_rgb8().into() }))
     }
 
-    fn new(image: DynamicImage) -> Self {
+    pub(crate) fn new(image: DynamicImage) -> Self {
         Self(Arc::new(Pixels { image, logo: OnceLock::new() }))
     }
 
@@ -60,22 +59,17 @@ impl Picture {
         self.0.image.width() as f32 / self.0.image.height() as f32
     }
 
-    /// Without its transparent margins, and small. `None` if nothing of it is visible.
-    pub(crate) fn as_logo(&self) -> Option<&Self> {
-        let image = &self.0.image;
-        let trim = || {
-            let [mut left, mut top, mut right, mut bottom] = [0, 0, image.width(), image.height()];
-            if let Some(image) = image.as_rgba8() {
-                [left, top, right, bottom] = [right, bottom, 0, 0];
-                for (x, y, _) in image.enumerate_pixels().filter(|(.., pixel)| matches!(pixel.0, [.., 16..=255])) {
-                    [left, top, right, bottom] = [left.min(x), top.min(y), right.max(x + 1), bottom.max(y + 1)];
-                }
-            }
-            let (width, height) = (right.checked_sub(left)?, bottom.checked_sub(top)?);
-            let shrunk = |side: u32| (side * LOGO_SIDE / width.max(height).max(LOGO_SIDE)).max(1);
-            Some(Self::new(resizer::resized(self.crop(left, top, width, height)?, shrunk(width), shrunk(height))))
-        };
-        self.0.logo.get_or_init(trim).as_ref()
+    pub(crate) fn image(&self) -> &DynamicImage {
+        &self.0.image
+    }
+
+    pub(crate) fn size(&self) -> Size {
+        Size { width: self.0.image.width(), height: self.0.image.height() }
+    }
+
+    /// `None` if nothing of it is visible.
+    pub(crate) fn as_logo(&self) -> Option<&Logo> {
+        self.0.logo.get_or_init(|| Logo::new(self)).as_ref()
     }
 
     /// Scaled and cropped to fill this size, with the focus as near to the middle as it can be.
@@ -103,7 +97,7 @@ impl Picture {
     }
 
     /// Copies whole rows, which is several times as fast as `image`'s own crop.
-    fn crop(&self, x: u32, y: u32, width: u32, height: u32) -> Option<DynamicImage> {
+    pub(crate) fn crop(&self, x: u32, y: u32, width: u32, height: u32) -> Option<DynamicImage> {
         let image = &self.0.image;
         let bytes = |pixels: u32| pixels as usize * usize::from(image.color().channel_count());
         let mut cropped = Vec::with_capacity(bytes(width) * height as usize);

@@ -6,8 +6,9 @@ use std::rc::Rc;
 pub use shaping::Area;
 use shaping::Paragraph;
 
-use crate::Rgb;
 use crate::color::Palette;
+use crate::template::FontRole;
+use crate::{Picture, Rgb};
 
 pub struct Scene {
     pub width: f32,
@@ -41,7 +42,7 @@ pub enum Kind {
     },
     /// Shades the photo from the top of its area down, as much as the text on it needs.
     Scrim,
-    Logo,
+    Logo(Picture),
     Text(Text),
 }
 
@@ -55,6 +56,7 @@ pub enum Icon {
 
 pub struct Text {
     pub field: Option<String>,
+    pub font: FontRole,
     pub paragraph: Rc<Paragraph>,
     pub lines: Vec<Range<usize>>,
     /// The last line ends in an ellipsis, within the area's width.

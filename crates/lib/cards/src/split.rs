@@ -4,11 +4,12 @@ use unicode_segmentation::UnicodeSegmentation;
 
 use crate::Fields;
 use crate::content::is_line_break;
+use crate::points::split_by_point;
 
 /// Lengths are in Latin letters: see [`length`].
-const TITLE_MAX: usize = 160;
-const SUBTITLE_MAX: usize = 140;
-const HEADING_MAX: usize = 70;
+pub const TITLE_MAX: usize = 160;
+pub const SUBTITLE_MAX: usize = 140;
+pub const HEADING_MAX: usize = 70;
 const SENTENCE_MAX: usize = 440;
 /// What a line break takes of a slide's room.
 const BREAK: usize = 45;
@@ -42,21 +43,28 @@ struct Packing {
     fills: bool,
 }
 
-struct Paragraph<'a> {
-    text: &'a str,
-    begins_part: bool,
-    is_heading: bool,
+#[derive(Clone, Copy, Default)]
+pub struct Paragraph<'a> {
+    pub text: &'a str,
+    pub begins_part: bool,
+    /// It begins a part, or follows an empty line.
+    pub begins_block: bool,
+    pub is_heading: bool,
 }
 
-/// A first slide with the opening sentence, and middle slides with the rest. No word is lost or moved, and a sentence is
-/// divided only if no slide could hold it. A text without words has no slides.
+/// As [`split_by_point`] if there is room for that. Otherwise points share slides. No word is lost or moved, and a text
+/// without words has no slides.
 ///
 /// # Errors
 /// It needs more than `slides_max` slides.
 pub fn split(parts: &[&str], slides_max: usize) -> Result<Vec<SlideText>, TooLong> {
+    let by_point = split_by_point(parts);
+    if by_point.len() <= slides_max {
+        return Ok(by_point);
+    }
     let mut paragraphs: Vec<_> = parts.iter().flat_map(|part| paragraphs(part)).collect();
     let Some(first) = cover(&mut paragraphs) else { return Ok(Vec::new()) };
-    let mut fewest = usize::MAX;
+    let mut fewest = by_point.len();
     for packing in PACKINGS {
         let middle = pack(&paragraphs, packing);
         if middle.len() < slides_max {
@@ -68,14 +76,25 @@ pub fn split(parts: &[&str], slides_max: usize) -> Result<Vec<SlideText>, TooLon
     Err(TooLong { slides: fewest })
 }
 
-fn slide(template: &'static str, headline: &str, text: &str) -> SlideText {
+/// One point on as few slides as leave it room. Its headline may be empty.
+pub fn spread(headline: &str, lines: &[&str]) -> Vec<SlideText> {
+    let heading = Paragraph { text: headline, is_heading: true, ..Paragraph::default() };
+    let lines = lines.iter().map(|&text| Paragraph { text, ..Paragraph::default() });
+    let all: Vec<_> = [heading].into_iter().chain(lines).filter(|one| !one.text.is_empty()).collect();
+    let slides = pack(&all, Packing { room: 430, joins_parts: false, fills: false });
+    slides.iter().map(|(headline, text)| slide("carousel_middle", headline, text)).collect()
+}
+
+pub fn slide(template: &'static str, headline: &str, text: &str) -> SlideText {
     let fields =
         [("headline", headline.trim()), ("text", text.trim())].into_iter().filter(|(_, text)| !text.is_empty());
     SlideText { template, fields: fields.map(|(id, text)| (id.to_owned(), text.to_owned())).collect() }
 }
 
-fn paragraphs(part: &str) -> Vec<Paragraph<'_>> {
-    let lines: Vec<_> = part.split(is_line_break).map(str::trim).filter(|line| !line.is_empty()).collect();
+pub fn paragraphs(part: &str) -> Vec<Paragraph<'_>> {
+    let all = || part.lines().flat_map(|line| line.split(is_line_break)).map(str::trim);
+    let (lines, before): (Vec<_>, Vec<_>) =
+        all().zip([""].into_iter().chain(all())).filter(|(line, _)| !line.is_empty()).unzip();
     let is_short = |line: &str| length(line) <= HEADING_MAX && !line.ends_with(['.', ',', ';', '。', '、']);
     let is_item = |line: &str| line.starts_with(['-', '*', '•', '–']);
     let paragraph = |(index, text): (usize, _)| {
@@ -83,13 +102,13 @@ fn paragraphs(part: &str) -> Vec<Paragraph<'_>> {
         let leads = lines.get(index + 1).is_some_and(|next| !is_short(next) && !is_item(next));
         let follows = index.checked_sub(1).and_then(|index| lines.get(index)).is_some_and(|last| is_short(last));
         let is_heading = is_short(text) && !is_item(text) && leads && (!follows || index == 1);
-        Paragraph { text, begins_part: index == 0, is_heading }
+        Paragraph { text, begins_part: index == 0, begins_block: before.get(index) == Some(&""), is_heading }
     };
     lines.iter().copied().enumerate().map(paragraph).collect()
 }
 
 /// Takes the first sentence, and the rest of its paragraph or part if that is short.
-fn cover(paragraphs: &mut Vec<Paragraph<'_>>) -> Option<SlideText> {
+pub fn cover(paragraphs: &mut Vec<Paragraph<'_>>) -> Option<SlideText> {
     let first = paragraphs.first_mut()?;
     let title = *pieces(first.text, TITLE_MAX).first()?;
     (first.text, first.is_heading) = (first.text.get(title.len()..)?, false);
@@ -98,7 +117,11 @@ fn cover(paragraphs: &mut Vec<Paragraph<'_>>) -> Option<SlideText> {
     let continues = |at: usize| paragraphs.get(at).is_some_and(|next| !next.begins_part && !next.is_heading);
     let is_whole = has_rest || (continues(0) && !continues(1));
     let has_subtitle = is_whole && paragraphs.first().is_some_and(|next| length(next.text) <= SUBTITLE_MAX);
-    Some(slide("carousel_first", title, if has_subtitle { paragraphs.remove(0).text } else { "" }))
+    Some(slide(
+        "carousel_first",
+        title.trim_end_matches([':', ' ']),
+        if has_subtitle { paragraphs.remove(0).text } else { "" },
+    ))
 }
 
 /// Each slide's headline and text.
@@ -141,7 +164,7 @@ fn pack<'a>(paragraphs: &[Paragraph<'a>], packing: Packing) -> Vec<(&'a str, Str
 }
 
 /// The sentences, each with the space after it. One that is longer than `most` is divided between words.
-fn pieces(text: &str, most: usize) -> Vec<&str> {
+pub fn pieces(text: &str, most: usize) -> Vec<&str> {
     let ends = text.split_sentence_bound_indices().filter(|(_, sentence)| !ends_in_abbreviation(sentence));
     let (mut pieces, mut start) = (Vec::new(), 0);
     for end in ends.map(|(at, sentence)| at + sentence.len()).chain([text.len()]) {
@@ -170,7 +193,7 @@ fn piece_end(text: &str, most: usize) -> usize {
 }
 
 /// Such as "Dr.", "z. B." or the "3." of a date or a list.
-fn ends_in_abbreviation(sentence: &str) -> bool {
+pub fn ends_in_abbreviation(sentence: &str) -> bool {
     let Some(word) = sentence.split_whitespace().last().and_then(|word| word.strip_suffix('.')) else { return false };
     let known =
         ["Mr", "Mrs", "Ms", "Dr", "Prof", "St", "No", "Nr", "Sr", "Sra", "vs", "ca", "bzw", "e.g", "i.e", "z.B"];
@@ -178,6 +201,6 @@ fn ends_in_abbreviation(sentence: &str) -> bool {
 }
 
 /// East Asian characters and emoji are twice as wide as letters.
-fn length(text: &str) -> usize {
+pub fn length(text: &str) -> usize {
     text.chars().map(|c| if c >= '\u{2E80}' { 2 } else { 1 }).sum()
 }

@@ -124,6 +124,10 @@ pub(crate) enum PhotoPlace {
 pub(crate) enum Decoration {
     /// Its centre is given in shares of the card's width and height. With a `line` it is a ring.
     Circle { at: [f32; 2], radius: f32, line: Option<f32>, color: Role },
+    /// Rings in the brand's colours around a corner. They shrink to stay clear of the content.
+    Rings { at: [f32; 2], radius: f32 },
+    /// The brand's colours side by side, along the top edge.
+    Stripe { height: f32 },
     /// Along the top edge. In a carousel it grows from slide to slide.
     Bar { height: f32, color: Role },
     /// A rounded sheet under the text, on a border of this colour.
@@ -144,6 +148,8 @@ pub(crate) enum Node {
         height: f32,
         color: Role,
     },
+    /// A slide's headline gives its leading number to a disc of this height. Without one, it is a short rule.
+    Number(f32),
     /// An opening quotation mark of this height.
     QuoteMark(f32),
     /// The logo at this height, above the brand's name. They leave the footer.
@@ -175,7 +181,7 @@ pub(crate) enum FontRole {
     Display,
     Bold,
     Regular,
-    /// Bold capitals, spaced out.
+    /// Bold, and as it was typed: capitals depend on the language, which a few words don't tell.
     Label,
 }
 
@@ -196,6 +202,10 @@ pub(crate) enum Mark {
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Role {
     Ink,
+    /// The main colour where it can be read on a light card, else the ink.
+    Heading,
+    /// The main colour, for shapes.
+    Main,
     Muted,
     /// A brand colour that can be read as text.
     Accent,
@@ -247,7 +257,11 @@ impl Decoration {
                 within("line", line.unwrap_or(1.0), 1.0..=radius)?;
                 require(color == Role::Soft, || "a circle may be behind text, so it must be soft".to_owned())
             }
-            Self::Bar { height, .. } => within("height", height, 1.0..=32.0),
+            Self::Rings { at, radius } => {
+                at.into_iter().try_for_each(|share| within("at", share, 0.0..=1.0))?;
+                within("radius", radius, 1.0..=1500.0)
+            }
+            Self::Bar { height, .. } | Self::Stripe { height } => within("height", height, 1.0..=32.0),
             Self::Sheet { .. } => Ok(()),
         }
     }
@@ -270,7 +284,9 @@ fn check<'a>(nodes: &'a [Node], depth: usize, all: &mut Vec<&'a Node>) -> Result
                 within("width", width.unwrap_or(1.0), 1.0..=400.0)?;
                 within("height", *height, 1.0..=32.0)?;
             }
-            Node::QuoteMark(height) | Node::Brand(height) => within("height", *height, 20.0..=240.0)?,
+            Node::QuoteMark(height) | Node::Number(height) | Node::Brand(height) => {
+                within("height", *height, 20.0..=240.0)?
+            }
             Node::Row(nodes) | Node::Byline(nodes) => check(nodes, depth + 1, all)?,
             Node::Columns(first, second) => {
                 check(first, depth + 1, all)?;

@@ -44,7 +44,7 @@ choice! {
         Brand = "brand",
         Light = "light",
         Dark = "dark",
-        /// A pale version of the main colour.
+        /// The brand's pale colour, or an off-white that suits its main one.
         Tint = "tint",
     }
 }

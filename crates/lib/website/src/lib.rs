@@ -7,6 +7,7 @@ mod clutter;
 pub mod colours;
 mod css;
 mod dom;
+mod fonts;
 pub mod images;
 pub mod links;
 pub mod logo;
@@ -22,5 +23,6 @@ mod text;
 pub mod topics;
 mod words;
 
+pub use fonts::Fonts;
 pub use page::{Manifest, Page};
 pub use robots::Robots;

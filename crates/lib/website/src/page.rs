@@ -9,6 +9,7 @@ use url::Url;
 use crate::colours::Palette;
 use crate::css::{self, Sheet};
 use crate::dom::Dom;
+use crate::fonts::Fonts;
 use crate::images::{self, Image};
 use crate::links::{self, Link, resolve};
 use crate::text::{self, Section};
@@ -28,6 +29,7 @@ pub struct Page {
     /// What it declares, which is often its template's language.
     pub language: String,
     pub theme_colour: String,
+    pub fonts: Fonts,
     /// Its own `<style>` elements and `style` attributes.
     pub css: String,
     /// Without those of well-known libraries.
@@ -92,6 +94,7 @@ impl Page {
         let css = dom.named("style").map(|(at, _)| dom.source(at)).chain(inline).collect::<Vec<_>>().join(";");
         clutter::hide_invisible(&mut dom);
         let (logos, names, palette) = (logo::read(&dom, &base), name::Clues::read(&dom, &base), Palette::read(&dom));
+        let fonts = Fonts::read(&dom);
         clutter::hide_furniture(&mut dom);
         let (lines, margins) = (text::read(&dom), clutter::margins(&dom));
         let sections = text::sections(&dom, &lines);
@@ -123,6 +126,7 @@ impl Page {
             all_style_sheets,
             sections,
             palette,
+            fonts,
             names,
             css,
             style_sheets,

@@ -167,7 +167,8 @@ pub struct SplitIntoSlides {
     pub parts: Vec<String>,
     /// An article to use instead.
     pub url: Option<String>,
-    /// Limits for the number of slides. The lowest that holds the text is used. 10 by default.
+    /// Limits for the number of slides. Each point gets a slide if one allows that, or else the lowest that holds the text is
+    /// used. 10 by default.
     pub limits: Vec<u32>,
 }
 
@@ -184,7 +185,7 @@ pub struct Slides {
 pub struct MakeCarousel {
     pub text: Option<String>,
     pub url: Option<String>,
-    /// Gets the slides. If they are made from its text, only the opening and the links stay as text.
+    /// Gets the slides. If they are made from its text, only the opening, links, hashtags and mentions stay as text.
     pub post: Option<PostId>,
     /// Without a post: the accounts whose sizes and image limits count.
     pub accounts: Vec<AccountId>,

@@ -85,6 +85,22 @@ pub struct SavePersonaBrand {
     pub base: Option<PersonaBrand>,
 }
 
+/// The font of headlines on a persona's cards. Empty if they use the brand's `font`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct GetHeadlineFont {
+    pub persona: PersonaId,
+}
+
+/// Sets the font of headlines on a persona's cards. The brand's `font` sets the other text.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SaveHeadlineFont {
+    pub persona: PersonaId,
+    /// One of `list_fonts`, or `DM Serif Display`. Empty for the brand's `font`.
+    pub family: String,
+}
+
 /// The font families on this computer that a report can use, by name.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -33,6 +33,20 @@ pub struct GetPhotoLogo {
     pub persona: Option<PersonaId>,
 }
 
+/// The logo as `edit_photo` would draw it: trimmed, and on a tile if the photo would hide it. `null` if the edit adds none.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PreviewPhotoLogo {
+    pub edit: EditPhoto,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LogoPreview {
+    /// A `data:` URL.
+    pub image: String,
+    pub size: Size,
+}
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Corner {

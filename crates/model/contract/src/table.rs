@@ -102,9 +102,12 @@ macro_rules! commands {
             personas::ChoosePersona => (), "choose_persona", Writes[];
             personas::ListPersonaSummaries => Vec<personas::PersonaSummary>, "list_persona_summaries", Reads[Program, Personas, Accounts, Posts, Jobs, Inbox];
             personas::GetPersonaBrand => domain::document::persona_brand::PersonaBrand, "get_persona_brand", Reads[Documents];
+            personas::GetHeadlineFont => String, "get_headline_font", Reads[Documents];
+            personas::SaveHeadlineFont => program::Saved, "save_headline_font", Writes[Documents];
             personas::SavePersonaBrand => program::Saved, "save_persona_brand", Writes[Documents, Media];
             personas::ListFonts => Vec<String>, "list_fonts", Reads[];
             website::ProposePersona => website::PersonaProposed, "propose_persona", Writes[];
+            website::FindWebsiteFonts => website::WebsiteFonts, "find_website_fonts", Writes[];
             website::AcceptPersona => website::PersonaAccepted, "accept_persona", Writes[Personas, Accounts, Posts, Queues, Media, Documents, Metrics];
             owners::AssignPersona => program::Saved, "assign_persona", Writes[Media, Ideas, Entries, Documents, Trends, Listening];
             owners::ListShared => owners::SharedData, "list_shared", Reads[Personas, Accounts, Posts, Queues, Snippets, Media, Ideas, Entries, Documents];
@@ -394,6 +397,7 @@ macro_rules! commands {
             videos::EncodeProgress => videos::EncodeState, "encode_progress", Reads[];
             videos::CancelEncode => (), "cancel_encode", Writes[];
             video_editor::EditVideo => video_editor::VideoEdited, "edit_video", Writes[Media, Documents];
+            video_editor::PreviewSubtitles => video_editor::SubtitlesPreview, "preview_subtitles", Reads[Documents, Personas];
             video_editor::GetSubtitles => video_editor::SubtitlesView, "get_subtitles", Reads[Documents];
             video_editor::SaveSubtitles => video_editor::SubtitlesSaved, "save_subtitles", Writes[Documents];
             video_editor::ImportSubtitles => video_editor::SubtitlesSaved, "import_subtitles", Writes[Documents];
@@ -401,6 +405,8 @@ macro_rules! commands {
             video_editor::TranscribeVideo => video_editor::SubtitlesSaved, "transcribe_video", Writes[Documents];
             video_editor::GetVideoTools => video_editor::VideoTools, "get_video_tools", Reads[Assistant];
             video_editor::ChangeVideoTools => (), "change_video_tools", Writes[Assistant];
+            ffmpeg::GetFfmpeg => ffmpeg::FfmpegStatus, "get_ffmpeg", Reads[Assistant];
+            ffmpeg::SetFfmpeg => (), "set_ffmpeg", Writes[Assistant];
             attachments::ImportAttachment => attachments::FileAdded, "import_attachment", Writes[Media];
             attachments::ExportAttachment => attachments::AttachmentExported, "export_attachment", Reads[Media];
             attachments::GetVideoFrame => attachments::VideoFrame, "get_video_frame", Reads[];
@@ -418,6 +424,7 @@ macro_rules! commands {
             photo_groups::CheckPhotoFolder => photo_groups::PhotosAdded, "check_photo_folder", Writes[Uploads];
             photo_groups::GetPhotoFolder => Option<photo_groups::PhotoFolder>, "get_photo_folder", Reads[Uploads];
             photos::EditPhoto => library::ImageFitted, "edit_photo", Writes[Media];
+            photos::PreviewPhotoLogo => Option<photos::LogoPreview>, "preview_photo_logo", Reads[Media, Documents];
             photos::GetPhotoLogo => Option<domain::id::MediaId>, "get_photo_logo", Reads[Media, Documents];
             image_cards::ListCardTemplates => image_cards::CardTemplates, "list_card_templates", Reads[Documents];
             image_cards::SaveCardTemplate => image_cards::CardTemplateSaved, "save_card_template", Writes[Documents];

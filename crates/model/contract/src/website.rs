@@ -127,6 +127,8 @@ pub struct SkippedPage {
 }
 
 /// Saves a proposal: the persona with its brand, facts, photos, audience, feed and queue. Repeating it adds nothing twice.
+///
+/// A brand without fonts also gets those of the site, if they are installed.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AcceptPersona {
@@ -140,6 +142,22 @@ pub struct PersonaAccepted {
     pub missing: Vec<String>,
     /// To take it all back, pass each to `undo`, in this order.
     pub undo: Vec<u64>,
+}
+
+/// Reads the names of a website's fonts. It stores nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct FindWebsiteFonts {
+    /// As people type it, such as `example.com`.
+    pub url: String,
+}
+
+/// Family names, spelled as `list_fonts` does if they are installed. Empty where the site uses the system's font.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WebsiteFonts {
+    pub headline: String,
+    pub text: String,
 }
 
 /// Why a website or one of its pages can't be read. It is the `problem` of [`BadInput::Website`].

@@ -27,7 +27,7 @@ pub fn show_warnings(rendered: &CardRendered, texts: &Texts, toaster: &Toaster) 
 
 /// The value as it was when it last stayed the same for `ms` milliseconds.
 #[hook]
-fn use_debounced<T: PartialEq + Clone + 'static>(value: T, ms: u32) -> T {
+pub fn use_debounced<T: PartialEq + Clone + 'static>(value: T, ms: u32) -> T {
     let shown = use_state_eq(|| value.clone());
     let set = shown.setter();
     use_effect_with(value, move |value| {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use contract::facts::CheckFacts;
 use contract::image_cards::{CardTemplates, PreviewCard};
 use domain::account::Account;
-use domain::image_cards::{CardSize, sizes_for};
+use domain::image_cards::{CardSize, sizes_for_slide};
 use domain::post::Draft;
 use ui_state::screens::cards::design::{Design, drawn, previewed};
 use yew::prelude::*;
@@ -32,7 +32,7 @@ pub fn Stage(Props { design, templates, draft, accounts }: &Props) -> Html {
     let t = texts.cards;
     let design = use_debounced(design.clone(), DEBOUNCE_MS);
     let count = design.slides.len();
-    let sizes = design.size.map_or_else(|| sizes_for(draft, accounts, count), |size| vec![size]);
+    let sizes = design.size.map_or_else(|| sizes_for_slide(draft, accounts, design.current, count), |size| vec![size]);
     let chosen = use_state_eq(|| None::<CardSize>);
     let size = chosen.filter(|size| sizes.contains(size)).or(sizes.first().copied()).unwrap_or_default();
     let slide = previewed(&design.slide(), &templates.built_in, |field| t.example(field));
@@ -44,7 +44,7 @@ pub fn Stage(Props { design, templates, draft, accounts }: &Props) -> Html {
     let gets_size = |account: &&Account| {
         draft
             .content_for(account.id)
-            .is_some_and(|content| CardSize::for_account(account, &content.options, count) == size)
+            .is_some_and(|content| CardSize::for_slide(account, &content.options, design.current, count) == size)
     };
     let mut networks: Vec<&str> = accounts.iter().filter(gets_size).map(|account| account.network.name()).collect();
     networks.sort_unstable();

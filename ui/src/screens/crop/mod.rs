@@ -4,7 +4,7 @@ mod stage;
 
 use contract::changes::Undo;
 use contract::library::FitImage;
-use contract::photos::{Corner, EditPhoto, GetPhotoLogo};
+use contract::photos::{Corner, EditPhoto, GetPhotoLogo, PreviewPhotoLogo};
 use contract::posts::{GetImage, ImageSize};
 use domain::media::{Fit, Media, Size};
 use domain::network::Network;
@@ -20,7 +20,11 @@ use crate::backend::{call, use_query, use_query_if};
 use crate::components::{Button, Dialog, Field, Icon, Look, Select, view};
 use crate::frame::context::use_frame;
 use crate::i18n::{Texts, grouped};
+use crate::screens::cards::use_debounced;
 use crate::state::crop::Frame;
+
+/// How long the frame rests before the logo is checked against what is behind it.
+const LOGO_AFTER_MS: u32 = 200;
 
 /// What came of it.
 #[derive(Debug, Clone, PartialEq)]
@@ -68,16 +72,15 @@ pub fn CropDialog(props: &Props) -> Html {
     let drawn = use_state_eq(|| None::<Frame>);
     let (rotate, corner) = (use_state_eq(|| 0_u16), use_state_eq(|| None::<Corner>));
     let logo_id = use_query(GetPhotoLogo { media: whole, persona: None }).data.and_then(|logo| *logo);
-    let logo = use_query_if(logo_id.map(|media| GetImage { media, size: ImageSize::Preview })).data;
-    let logo = use_memo(logo, |logo| {
-        logo.as_ref().map(|logo| Logo {
-            src: format!("data:{};base64,{}", logo.mime, logo.data).into(),
-            size: Size::new(logo.width, logo.height),
-        })
-    });
     let upright = preview.data.as_ref().map(|image| Size::new(image.width.max(1), image.height.max(1)));
     let of = upright.map(|of| if matches!(*rotate, 90 | 270) { Size::new(of.height, of.width) } else { of });
     let frame = of.map(|of| drawn.filter(|frame| frame.of == of).unwrap_or_else(|| Frame::at(earlier.crop, of)));
+    let crop = use_debounced(frame.and_then(|frame| frame.crop()).filter(|_| corner.is_some()), LOGO_AFTER_MS);
+    let edit = EditPhoto { media: whole, rotate: *rotate, crop, logo: *corner, persona: None };
+    let logo = use_query_if(corner.is_some().then_some(PreviewPhotoLogo { edit })).data;
+    let logo = use_memo(logo, |logo| {
+        logo.as_deref().and_then(Option::as_ref).map(|logo| Logo { src: logo.image.clone().into(), size: logo.size })
+    });
     let busy = use_state_eq(|| false);
     let slow = use_state_eq(|| false);
     // whether the answer is still waited for
@@ -164,7 +167,7 @@ pub fn CropDialog(props: &Props) -> Html {
     let tools = html! {
         <div class="crop-tools">
             <Button id="crop-rotate" icon={Icon::Refresh} onclick={turn}>{ t.rotate() }</Button>
-            { logo_choice(texts, logo.is_some(), *corner, corner.setter()) }
+            { logo_choice(texts, logo_id.is_some(), *corner, corner.setter()) }
         </div>
     };
     let body = if preview.data.is_none() && preview.error.is_some() {

@@ -1,15 +1,18 @@
-//! A persona's logo, colours and font. Each change is saved at once.
+//! A persona's logo, colours and fonts. Each change is saved at once.
 
-use contract::personas::{GetPersonaBrand, ListFonts, SavePersonaBrand};
+use contract::image_cards::PreviewCard;
+use contract::personas::{GetPersonaBrand, SavePersonaBrand};
 use domain::document::Body as _;
 use domain::document::brand::Brand;
 use domain::document::persona_brand::PersonaBrand;
 use domain::id::PersonaId;
+use domain::image_cards::Slide;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::fonts::FontFields;
 use crate::backend::use_query;
-use crate::components::{Button, Field, Icon, IconButton, Picture, Select, Skeleton, TextInput, view};
+use crate::components::{Button, Field, Icon, IconButton, Picture, Skeleton, TextInput, view};
 use crate::frame::context::use_frame;
 use crate::platform::set_property;
 use crate::screens::plan::LogoField;
@@ -39,7 +42,6 @@ struct BrandProps {
 fn Form(props: &BrandProps) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = texts.personas;
-    let installed = use_query(ListFonts {}).data.unwrap_or_default();
     let (edited, is_wrong) = (use_state_eq(|| None::<PersonaBrand>), use_state_eq(|| false));
     let form = (*edited).clone().unwrap_or_else(|| props.brand.clone());
     let edit = edited.setter().to_callback();
@@ -91,15 +93,6 @@ fn Form(props: &BrandProps) -> Html {
     let add = STARTS
         .get(count)
         .map(|start| save.reform(with_colour(count)).reform(move |_: MouseEvent| Some((*start).to_owned())));
-    let is_missing = !form.font.is_empty() && !installed.contains(&form.font);
-    let mut fonts = vec![(AttrValue::default(), AttrValue::from(t.default_font()))];
-    fonts.extend(
-        is_missing
-            .then_some(&form.font)
-            .into_iter()
-            .chain(installed.iter())
-            .map(|name| (name.clone().into(), name.clone().into())),
-    );
     let (for_logo, for_font) = (form.clone(), form.clone());
     html! {
         <div class="card stack persona-brand">
@@ -112,10 +105,12 @@ fn Form(props: &BrandProps) -> Html {
                     if let Some(onclick) = add { <Button id="add-colour" icon={Icon::Plus} {onclick}>{ t.add_colour() }</Button> }
                 </div>
             </Field>
-            <Field id="persona-font" label={t.font()} hint={t.font_hint()}>
-                <Select id="persona-font" options={fonts} value={form.font.clone()}
-                    onchange={save.reform(move |font: AttrValue| PersonaBrand { font: font.to_string(), ..for_font.clone() })} />
-            </Field>
+            if let Some(persona) = form.persona {
+                <FontFields {persona} text={form.font.clone()} ontext={save.reform(move |font| PersonaBrand { font, ..for_font.clone() })} />
+                <div class="persona-cards">
+                    { for ["statement", "offer", "list"].into_iter().map(|template| html! { <Example {persona} {template} /> }) }
+                </div>
+            }
         </div>
     }
 }
@@ -143,5 +138,24 @@ fn Preview(props: &BrandProps) -> Html {
             </div>
             <p class="hint">{ texts.personas.brand_hint() }</p>
         </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ExampleProps {
+    persona: PersonaId,
+    template: &'static str,
+}
+
+/// A card in the stored brand.
+#[component]
+fn Example(props: &ExampleProps) -> Html {
+    let (texts, ..) = use_frame();
+    let fields = ["headline", "text", "price", "items"].map(|id| (id.to_owned(), texts.cards.example(id).to_owned()));
+    let slide = Slide { template: props.template.to_owned(), fields: fields.into(), ..Slide::default() };
+    let card =
+        use_query(PreviewCard { persona: Some(props.persona), slide, side: Some(480), ..PreviewCard::default() });
+    html! {
+        <div>if let Some(card) = &card.data { <img src={card.image.clone()} alt="" /> }</div>
     }
 }

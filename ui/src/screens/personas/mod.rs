@@ -2,6 +2,7 @@
 
 mod brand;
 mod editor;
+mod fonts;
 mod shared;
 mod voice;
 

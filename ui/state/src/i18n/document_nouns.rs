@@ -12,7 +12,7 @@ impl super::DocumentNounsTexts {
             Type::AutomationLevel => self.automation_level(),
             Type::AutomationPause => self.automation_pause(),
             Type::AutomationPolicy => self.automation_policy(),
-            Type::Brand | Type::PersonaBrand => self.brand(),
+            Type::Brand | Type::PersonaBrand | Type::HeadlineFont => self.brand(),
             Type::Campaign => self.root().campaigns.campaign(),
             Type::CardTemplate => self.root().cards.card_template(),
             Type::ImageCard => self.root().cards.card(),

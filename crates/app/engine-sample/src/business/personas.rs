@@ -4,6 +4,7 @@ use contract::program::Language;
 use domain::document::Write;
 use domain::document::audience::Audience;
 use domain::document::brand::Brand;
+use domain::document::headline_font::HeadlineFont;
 use domain::document::persona_brand::PersonaBrand;
 use domain::document::report_preset::{ReportPeriod, ReportPreset};
 use domain::document::voice::Voice;
@@ -44,6 +45,7 @@ impl Persona {
             colors: PersonaBrand { colours: profile.colours.map(str::to_owned).into(), ..PersonaBrand::default() }
                 .rgb(),
             font: String::new(),
+            headline_font: profile.headline_font.to_owned(),
         };
         PROFILES.iter().find(|profile| profile.persona == self).map(branding).unwrap_or_default()
     }
@@ -57,6 +59,7 @@ struct Profile {
     color: PersonaColor,
     logo: Photo,
     colours: [&'static str; 2],
+    headline_font: &'static str,
     channels: &'static [Channel],
     voice: Both,
     dos: Both,
@@ -78,6 +81,7 @@ const PROFILES: [Profile; 3] = [
         color: PersonaColor::Clay,
         logo: Photo::Logo,
         colours: ["#b84a31", "#e9b44c"],
+        headline_font: HeadlineFont::BUNDLED,
         channels: &[Channel::Instagram, Channel::X, Channel::LinkedIn],
         voice: ["Friendly and specific, like a good barista. We explain without showing off.", "Freundlich und konkret, wie an der Theke. Wir erklären, ohne zu belehren, und duzen unsere Gäste."],
         dos: ["Say “we”|Give grams, times and prices", "„Wir“ sagen|Gramm, Zeiten und Preise nennen"],
@@ -96,6 +100,7 @@ const PROFILES: [Profile; 3] = [
         color: PersonaColor::Sea,
         logo: Photo::Logo,
         colours: ["#1f5f7a", "#b84a31"],
+        headline_font: "Inter",
         channels: &[Channel::LinkedIn],
         voice: ["Practical and direct. Lead with what it saves or earns a business.", "Sachlich und direkt. Zuerst steht, was ein Betrieb davon hat. Wir siezen."],
         dos: ["Use real numbers|End with one clear next step", "Echte Zahlen nennen|Mit einem klaren nächsten Schritt enden"],
@@ -114,6 +119,7 @@ const PROFILES: [Profile; 3] = [
         color: PersonaColor::Fern,
         logo: Photo::Portrait,
         colours: ["#3d6b45", "#d9c7a3"],
+        headline_font: HeadlineFont::BUNDLED,
         channels: &[Channel::FounderLinkedIn, Channel::FounderBluesky],
         voice: ["First person, honest, one lesson per post. No hashtags.", "Ich-Form, ehrlich, eine Erkenntnis pro Beitrag. Keine Hashtags."],
         dos: ["Admit mistakes|Credit the team by name", "Fehler zugeben|Das Team beim Namen nennen"],
@@ -147,7 +153,7 @@ impl Builder {
         self.history.step(began, Mutation::WriteDocument(Write::add(DocumentId::new(fixed(b'U', 200)), &report)))
     }
 
-    fn persona(&self, profile: &Profile) -> [Mutation; 5] {
+    fn persona(&self, profile: &Profile) -> [Mutation; 6] {
         let persona = profile.persona.id();
         let text = PersonaText {
             name: self.text(profile.name),
@@ -192,8 +198,10 @@ impl Builder {
             colours: profile.colours.map(str::to_owned).into(),
             ..no_brand.clone()
         };
+        let [font, no_font] = [profile.headline_font, ""].map(|family| HeadlineFont::new(persona, family));
         [
             Mutation::AddPersona { persona, text },
+            Mutation::WriteDocument(Write::edit(HeadlineFont::id_of(persona), &font, Some(&no_font))),
             Mutation::WriteDocument(Write::edit(PersonaBrand::id_of(persona), &brand, Some(&no_brand))),
             Mutation::WriteDocument(Write::edit(Voice::id_of(persona), &voice, Some(&blank))),
             Mutation::WriteDocument(Write::add(profile.persona.audience(), &audience)),

@@ -162,12 +162,15 @@ impl Post {
         // the template draws the quotation marks
         let marks: &[char] = if template == "quote" { &['"', '“', '”', '„', '«', '»', ' '] } else { &[] };
         fields.insert("headline".to_owned(), headline.trim_matches(marks).to_owned());
+        // an answer matters more than the words that lead to it
+        if let Some(answer) = self.card.get("answer").filter(|_| matches!(template, "statement" | "photo_panel")) {
+            fields.extend([("label".to_owned(), headline.to_owned()), ("headline".to_owned(), answer.clone())]);
+        }
         if template == "list" && !self.poll.is_empty() {
             fields.insert("items".to_owned(), self.poll.join("\n"));
         }
         let slide = |template: &str, fields| Slide { template: template.to_owned(), fields, ..Slide::default() };
         let points = self.slides.iter().map(|(headline, text)| {
-            let (headline, text) = if text.is_empty() { (text, headline) } else { (headline, text) };
             slide(
                 "carousel_middle",
                 Fields::from([("headline".to_owned(), headline.clone()), ("text".to_owned(), text.clone())]),

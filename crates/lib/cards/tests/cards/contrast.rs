@@ -1,7 +1,6 @@
-use cards::{CONTRAST_MIN, Finding, Picture, Rendered, Scheme, Size, Slide, contrast};
-use image::{ImageFormat, Rgba, RgbaImage};
+use cards::{CONTRAST_MIN, Finding, Rendered, Scheme, Size, Slide, contrast};
 
-use crate::{Draft, drawn, file, photo, pixel, pixels};
+use crate::{Draft, drawn, photo, pixel, pixels};
 
 /// Against the pixels along each text's top edge, most of which no glyph reaches.
 fn assert_readable(card: &Rendered, about: &str) {
@@ -69,17 +68,4 @@ fn only_a_colour_that_had_to_change_is_reported() {
     let (to, findings) = background([255, 0, 0]);
     assert_eq!(findings, [Finding::ColorAdjusted { from: [255, 0, 0], to }]);
     assert!(to[0] > 225, "it stays red: {to:?}");
-}
-
-#[test]
-fn a_dark_logo_on_a_dark_card_gets_a_tile() {
-    let ring = |x: u32, y: u32| (20..40).contains(&((x as f32 - 60.0).hypot(y as f32 - 60.0) as u32));
-    let logo = RgbaImage::from_fn(120, 120, |x, y| Rgba([10, 10, 30, if ring(x, y) { 255 } else { 0 }]));
-    let mut draft = Draft::new("figure");
-    draft.variation.hide_name = true;
-    draft.brand.logo = Some(Picture::decode(&file(logo, ImageFormat::Png)).unwrap());
-    let white = |draft: &Draft| pixels(&draft.render(), [0.0, 1180.0, 300.0, 1350.0]).contains(&[255; 3]);
-    assert!(white(&draft));
-    draft.variation.scheme = Some(Scheme::Tint);
-    assert!(!white(&draft));
 }

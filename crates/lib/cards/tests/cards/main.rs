@@ -1,12 +1,14 @@
 //! Cards as their pixels and Tesseract show them.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic)]
 
+mod brands;
 mod contact_sheet;
 mod contrast;
 mod fitting;
 mod fonts;
 mod reading;
 mod splitting;
+mod subtitles;
 mod templates;
 
 use cards::{Brand, Card, DrawnText, Fields, Photo, Picture, Rendered, Rgb, Size, Slide, Variation};

@@ -62,7 +62,8 @@ fn a_card_takes_under_100_ms() {
     println!("decoding the photo, once for all sizes: {:.0} ms", milliseconds(&|| drop(Picture::decode(&stored))));
     let photo = Some(Photo { picture: Picture::decode(&stored).unwrap(), focus: (0.5, 0.5) });
     let mut slowest = 0.0_f64;
-    for draft in Draft::all().map(|draft| Draft { photo: photo.clone(), ..draft }) {
+    for mut draft in Draft::all().map(|draft| Draft { photo: photo.clone(), ..draft }) {
+        draft.brand.logo = Some(crate::brands::logo(Some([255; 3])));
         let (drawn, whole) = (milliseconds(&|| drop(draft.render())), milliseconds(&|| drop(draft.render().encode())));
         println!("{}: {whole:.0} ms, of which {drawn:.0} to draw", draft.template.id);
         slowest = slowest.max(whole);

@@ -10,11 +10,8 @@ fn texts(slides: &[SlideText]) -> Vec<[&str; 2]> {
 fn each_part_of_a_thread_gets_a_slide() {
     let parts = ["Dr. Okafor has 3 tips. Here they are.", "1. Weigh\n\nGuessing fails.", "Grind late. It matters."];
     let slides = split(&parts, 10).unwrap();
-    let expected = [
-        ["Dr. Okafor has 3 tips.", "Here they are."],
-        ["1. Weigh", "Guessing fails."],
-        ["", "Grind late. It matters."],
-    ];
+    let expected =
+        [["Dr. Okafor has 3 tips.", "Here they are."], ["1. Weigh", "Guessing fails."], ["Grind late", "It matters."]];
     assert_eq!(texts(&slides), expected);
     assert_eq!([slides[0].template, slides[2].template], ["carousel_first", "carousel_middle"]);
     assert_eq!(split(&[" \n", ""], 10), Ok(Vec::new()));
@@ -49,11 +46,33 @@ fn no_word_is_lost_moved_or_cut() {
         let parts = [part(), part(), part()];
         let parts = parts.each_ref().map(String::as_str);
         let slides = split(&parts, random.usize(..20)).or_else(|TooLong { slides }| split(&parts, slides)).unwrap();
-        let kept: Vec<_> = texts(&slides).into_iter().flatten().flat_map(str::split_whitespace).collect();
-        assert_eq!(kept, parts.into_iter().flat_map(str::split_whitespace).collect::<Vec<_>>(), "seed {seed}");
+        let words = |text: String| {
+            let words = text.split_whitespace().map(|word| word.trim_end_matches(['.', '-']).to_lowercase());
+            words.filter(|word| !word.is_empty()).collect::<Vec<_>>()
+        };
+        assert_eq!(words(texts(&slides).concat().join(" ")), words(parts.join(" ")), "seed {seed}");
         for slide in slides.into_iter().filter(|_| seed % 20 == 0) {
             let card = Draft { fields: slide.fields, ..Draft::new(slide.template) }.small(Size::LINK).render();
             assert!(!card.findings.iter().any(|finding| matches!(finding, Finding::TextCut { .. })), "seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn each_point_gets_a_headline_however_the_list_is_written() {
+    for [one, two] in
+        [["1. ", "2. "], ["1) ", "2) "], ["Tip 1: ", "Tip 2: "], ["1️⃣ ", "2️⃣ "], ["✅ ", "✅ "], ["- ", "- "]]
+    {
+        for (within, between) in [(". ", "\n"), (": ", "\n\n"), (" – ", "\r\n"), ("\n", "\n\n"), ("\n\n", "\n\n")] {
+            let points =
+                [format!("{one}Weigh it{within}Guessing fails."), format!("{two}Grind late{within}Aroma fades fast.")];
+            let text = ["Two tips:", &points[0], &points[1], "Save this."].join(between);
+            let slides = split(&[&text], 10).unwrap();
+            let [one, two] = [format!("{one}Weigh it"), format!("{two}Grind late")].map(|line| line.replace("- ", ""));
+            let expected =
+                [["Two tips", ""], [&one, "Guessing fails."], [&two, "Aroma fades fast."], ["Save this", ""]];
+            assert_eq!(texts(&slides), expected, "{text}");
+            assert_eq!(slides[3].template, "carousel_last");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Works out the style of each element, as a desktop browser would before any script runs.
 //!
-//! Only the properties that say what is shown and in which colour are kept.
+//! Only the properties that say what is shown and in which colour and font are kept.
 
 mod selector;
 mod sheet;

@@ -160,6 +160,7 @@ fn declare(declarations: &mut Vec<Rc<Declaration>>, text: &str, base: &Url) {
         "background-image" if value.contains("gradient(") && !value.contains("url(") => add("background-color", value),
         "background-image" => add("background-image", &image()),
         "border" | "border-top" | "border-bottom" | "border-left" => add("border-color", value),
+        "font" | "font-family" => add("font-family", value),
         "text-decoration-line" => add("text-decoration", value),
         name @ ("display" | "visibility" | "position") => add(name, &value.to_ascii_lowercase()),
         name if KEPT.contains(&name) => add(name, value),

@@ -137,6 +137,7 @@ types! {
         photo_group::PhotoGroup, "photo_group", Named;
         event_calendar::EventCalendar, "event_calendar", Named;
         holiday_choice::HolidayChoice, "holiday_choice", Named;
+        headline_font::HeadlineFont, "headline_font", Named;
     ]
 }
 

@@ -1,5 +1,6 @@
 //! Turns a thread, a long post or a link to an article into a carousel.
 
+use super::clickable;
 use super::place::{change, receivers};
 use crate::account::Account;
 use crate::document::image_card::ImageCard;
@@ -14,7 +15,7 @@ const INTRODUCTION_MAX: usize = 280;
 /// What a carousel is made from.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Source {
-    /// The slides' texts, without links and thread numbers.
+    /// The slides' texts, without links, closing tags and thread numbers.
     pub parts: Vec<String>,
     /// The article to use instead of `parts`.
     pub url: Option<String>,
@@ -26,15 +27,13 @@ fn texts(content: &Content) -> Vec<&str> {
     without_numbers(content.parts.iter().map(|part| part.text.as_str()).collect())
 }
 
-fn without_links(text: &str) -> String {
-    let links = link::with_scheme(text);
-    links.iter().fold(text.to_owned(), |text, link| text.replacen(link.text, "", 1)).trim().to_owned()
-}
-
 fn article(content: &Content) -> Option<String> {
     let [part] = content.parts.as_slice() else { return None };
     let url = link::with_scheme(&part.text).first()?.url();
-    (without_links(&part.text).chars().count() <= INTRODUCTION_MAX).then_some(url)
+    let words = clickable::removed(&part.text);
+    // a list has points of its own
+    let items = words.lines().filter(|line| line.starts_with(|c: char| c.is_ascii_digit() || matches!(c, '-' | '•')));
+    (items.count() < 3 && words.chars().count() <= INTRODUCTION_MAX).then_some(url)
 }
 
 /// The images of the whole thread, which follow the slides.
@@ -55,20 +54,14 @@ fn room(account: &Account, content: &Content) -> usize {
     (image_limit(account, content) as usize).min(Content::IMAGES_MAX).saturating_sub(images(content).len())
 }
 
-/// The opening of the text, with every link of the rest, because nobody can click one on a picture.
+/// The opening of the text, with every link and tag of the rest, because nobody can click one on a picture.
 fn caption(content: &Content) -> String {
     let texts = texts(content);
     let opening = match texts.as_slice() {
         [post] if article(content).is_none() => post.trim().split("\n\n").next(),
         texts => texts.first().copied(),
     };
-    let mut caption = opening.unwrap_or_default().trim().to_owned();
-    for link in texts.iter().flat_map(|text| link::with_scheme(text)) {
-        if !caption.contains(link.text) {
-            caption = format!("{caption}\n\n{}", link.text);
-        }
-    }
-    caption
+    clickable::appended(opening.unwrap_or_default().trim(), &texts)
 }
 
 impl Source {
@@ -77,7 +70,7 @@ impl Source {
         let content = only.and_then(|account| draft.content_for(account)).unwrap_or(&draft.base);
         let parts = texts(content)
             .into_iter()
-            .map(|text| without_links(&style::plain(text)))
+            .map(|text| clickable::removed(&style::plain(text)))
             .filter(|text| !text.is_empty())
             .collect();
         let receivers = receivers(draft, accounts).filter(|(account, _)| only.is_none_or(|only| only == account.id));

@@ -1,6 +1,7 @@
 //! Cards: pictures that are drawn from a template and its fields (ADR 182). A link preview is a [`crate::post::Card`].
 
 mod carousel;
+mod clickable;
 mod place;
 mod size;
 
@@ -11,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use crate::document::{FieldError, Problem, field};
 use crate::id::MediaId;
 pub use carousel::{Source, slide_limit};
-pub use place::{Spot, persona_for, sizes_for};
+pub use place::{Spot, persona_for, sizes_for, sizes_for_slide};
 pub use size::CardSize;
 
 /// Plain text by field id.
@@ -105,6 +106,12 @@ impl Slide {
             }
         }
         Ok(Self { template, fields, ..self })
+    }
+
+    /// Whether a field that its template requires is missing. A carousel's point may be only a headline.
+    pub fn lacks(&self, field: &str) -> bool {
+        let is_point = self.template == "carousel_middle" && self.fields.contains_key("headline");
+        !is_point && !self.fields.contains_key(field)
     }
 
     /// The headline, or else the first other text.

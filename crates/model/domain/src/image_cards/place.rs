@@ -23,8 +23,20 @@ pub struct Spot {
 
 /// The sizes that the draft's accounts need for a card of so many slides, the most needed first. Never empty.
 pub fn sizes_for(draft: &Draft, accounts: &[Account], slides: usize) -> Vec<CardSize> {
+    let mut sizes = sizes_for_slide(draft, accounts, 0, slides);
+    for size in (1..slides.min(ImageCard::SLIDES_MAX)).flat_map(|slide| sizes_for_slide(draft, accounts, slide, slides))
+    {
+        if !sizes.contains(&size) {
+            sizes.push(size);
+        }
+    }
+    sizes
+}
+
+/// As [`sizes_for`], for the slide with this index.
+pub fn sizes_for_slide(draft: &Draft, accounts: &[Account], slide: usize, slides: usize) -> Vec<CardSize> {
     let needed: Vec<CardSize> = receivers(draft, accounts)
-        .map(|(account, content)| CardSize::for_account(account, &content.options, slides))
+        .map(|(account, content)| CardSize::for_slide(account, &content.options, slide, slides))
         .collect();
     let mut sizes: Vec<CardSize> = CardSize::ALL.into_iter().filter(|size| needed.contains(size)).collect();
     sizes.sort_by_key(|size| std::cmp::Reverse(needed.iter().filter(|other| *other == size).count()));
@@ -101,31 +113,34 @@ impl ImageCard {
         if self.size.is_some() {
             return;
         }
-        let show = |content: &mut Content, size: CardSize| {
+        let show = |content: &mut Content, size: &dyn Fn(usize) -> CardSize| {
             for image in content.parts.iter_mut().flat_map(|part| &mut part.images) {
                 let slide = self.picture(image.media).map(|picture| picture.slide);
-                if let Some(sized) = slide.and_then(|slide| self.pictures_of(slide).find(|one| one.size == size)) {
+                if let Some(sized) = slide.and_then(|slide| self.pictures_of(slide).find(|one| one.size == size(slide)))
+                {
                     image.media = sized.media;
                 }
             }
         };
         let slides = self.slides.len();
-        if let Some(common) = sizes_for(draft, accounts, slides).first() {
-            show(&mut draft.base, *common);
-        }
+        let common: Vec<CardSize> =
+            (0..slides).filter_map(|slide| sizes_for_slide(draft, accounts, slide, slides).first().copied()).collect();
+        show(&mut draft.base, &|slide| common.get(slide).copied().unwrap_or_default());
         for account in accounts {
             change(draft, Some(account.id), |content| {
-                let size = CardSize::for_account(account, &content.options, slides);
-                show(content, size);
+                let options = content.options.clone();
+                show(content, &|slide| CardSize::for_slide(account, &options, slide, slides));
             });
         }
     }
 
     /// The sizes that accounts need instead of those that they show of this card.
     pub fn wanted_sizes(&self, draft: &Draft, accounts: &[Account]) -> BTreeSet<CardSize> {
-        let wanted = receivers(draft, accounts).filter(|_| self.size.is_none()).filter_map(|(account, content)| {
-            let size = CardSize::for_account(account, &content.options, self.slides.len());
-            content.pictures().filter_map(|media| self.picture(media)).any(|shown| shown.size != size).then_some(size)
+        let wanted = receivers(draft, accounts).filter(|_| self.size.is_none()).flat_map(|(account, content)| {
+            content.pictures().filter_map(|media| self.picture(media)).filter_map(move |shown| {
+                let size = CardSize::for_slide(account, &content.options, shown.slide, self.slides.len());
+                (shown.size != size).then_some(size)
+            })
         });
         wanted.collect()
     }

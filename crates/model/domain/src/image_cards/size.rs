@@ -56,7 +56,16 @@ impl CardSize {
         }
     }
 
-    /// The size for a card of so many slides, in a post with these options.
+    /// As [`Self::for_account`], for the slide with this index.
+    pub fn for_slide(account: &Account, options: &Options, slide: usize, slides: usize) -> Self {
+        // X shows the second and the last of three pictures at 16:9, beside the first
+        if account.network == Network::X && slides == 3 && slide > 0 {
+            return Self::Wide;
+        }
+        Self::for_account(account, options, slides)
+    }
+
+    /// The size for a card, or for the first of so many slides, in a post with these options.
     pub fn for_account(account: &Account, options: &Options, slides: usize) -> Self {
         if account.rules().placed(options).placement().is_some() {
             return Self::Story;

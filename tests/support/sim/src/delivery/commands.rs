@@ -58,12 +58,12 @@ pub const UNRELATED: &str = "
     refresh_catalogues save_trend_source delete_trend_source check_trends mute_topic set_trend_retention
     save_trend_as_idea draft_trend dismiss_recommendation read_media begin_video append_video finish_video
     abandon_video encode_video cancel_encode import_attachment save_video_frame add_media fit_image edit_media
-    edit_video save_subtitles import_subtitles save_caption_file transcribe_video change_video_tools
+    edit_video save_subtitles import_subtitles save_caption_file transcribe_video change_video_tools set_ffmpeg
     read_photo add_photos move_photo describe_photos suggest_photo_line discard_photo_group
     watch_photo_folder check_photo_folder
     edit_photo render_card make_carousel split_into_slides save_card_template delete_card_template
     assign_persona choose_persona save_persona_brand import_reply_image
-    propose_persona accept_persona
+    propose_persona accept_persona find_website_fonts save_headline_font
     file_media share_media start_team_sign_in cancel_team_sign_in found_team join_team pair_machine open_team
     rename_team invite revoke_invitation rename_device attend save_identity_provider remove_identity_provider
     use_identity_provider require_single_sign_on add_email_domain verify_email_domain remove_email_domain

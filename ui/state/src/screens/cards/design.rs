@@ -72,7 +72,9 @@ pub fn previewed(slide: &Slide, templates: &[TemplateView], example: impl Fn(&st
     let mut slide = drawn(slide, templates);
     let fields = templates.iter().find(|template| template.id == slide.template).map(|template| &template.fields);
     for field in fields.into_iter().flatten().filter(|field| field.required) {
-        slide.fields.entry(field.id.clone()).or_insert_with(|| example(&field.id).to_owned());
+        if slide.lacks(&field.id) {
+            slide.fields.insert(field.id.clone(), example(&field.id).to_owned());
+        }
     }
     slide
 }
@@ -107,7 +109,7 @@ impl Design {
     pub fn missing(&self, templates: &[TemplateView]) -> Option<(usize, String)> {
         self.slides.iter().enumerate().find_map(|(index, slide)| {
             let (slide, template) = (drawn(slide, templates), templates.iter().find(|one| one.id == slide.template)?);
-            let field = template.fields.iter().find(|field| field.required && !slide.fields.contains_key(&field.id))?;
+            let field = template.fields.iter().find(|field| field.required && slide.lacks(&field.id))?;
             Some((index, field.id.clone()))
         })
     }

@@ -4,10 +4,11 @@ use std::time::Duration;
 
 use contract::ApiError;
 use contract::analytics::{CollectMetrics, GetCollection};
-use contract::website::{AcceptPersona, PersonaAccepted, PersonaProposal, ProposedFact};
+use contract::website::{AcceptPersona, PersonaAccepted, PersonaProposal, ProposedFact, WebsiteFonts};
 use domain::document::audience::Audience;
 use domain::document::brand::Brand;
 use domain::document::fact::{Fact, FactKind};
+use domain::document::headline_font::HeadlineFont;
 use domain::document::persona_brand::PersonaBrand;
 use domain::document::website::{Website, WebsitePhoto};
 use domain::document::{Body, Change, FieldError, Problem, Write, field};
@@ -30,7 +31,7 @@ use url::Url;
 use uuid::Uuid;
 
 use super::fetch::{Visit, Wanted, together};
-use super::{audience_id, free_accounts, personas, pictures};
+use super::{audience_id, fonts, free_accounts, personas, pictures};
 
 /// How long the reply waits for the earlier posts, so that the first plan has them. Collecting goes on afterwards.
 const COLLECTING: Duration = Duration::from_secs(3);
@@ -54,6 +55,7 @@ async fn accept_persona(call: &Call, AcceptPersona { proposal }: AcceptPersona) 
         return Err(Reject::NotFound.into());
     }
     let files = Box::pin(download(call, &proposal)).await?;
+    let fonts = fonts::installed(engine, &proposal.url).await;
     let alone = engine.state::<Accepting>().0.lock().await;
     let mut saving =
         Saving { call, proposal: &proposal, persona: persona_id(engine, &proposal).await?, undo: Vec::new() };
@@ -62,6 +64,7 @@ async fn accept_persona(call: &Call, AcceptPersona { proposal }: AcceptPersona) 
     Box::pin(saving.audience()).await?;
     Box::pin(saving.queue()).await?;
     Box::pin(saving.pictures(&files)).await?;
+    Box::pin(saving.fonts(fonts)).await?;
     drop(alone);
     Box::pin(collect(call, &accounts)).await;
     saving.undo.reverse();
@@ -285,6 +288,19 @@ impl Saving<'_> {
         let (name, zone, slots) = (proposal.name.clone(), proposal.zone.clone(), proposal.slots.clone());
         let text = QueueText { name, persona, accounts: Vec::new(), zone, slots };
         self.mutate(Mutation::AddQueue { queue: QueueId::new(engine.fresh_id()?), text }).await
+    }
+
+    /// Fonts that people chose stay.
+    async fn fonts(&mut self, WebsiteFonts { headline, text, .. }: WebsiteFonts) -> Result<(), ApiError> {
+        let (engine, persona) = (&*self.call.engine, self.persona);
+        let (brand, font) = (PersonaBrand::id_of(persona), HeadlineFont::id_of(persona));
+        if engine.document::<PersonaBrand>(brand).await?.is_some_and(|brand| !brand.text.font.is_empty()) {
+            return Ok(());
+        }
+        let unless_set =
+            |old: HeadlineFont| if old.family.is_empty() { HeadlineFont::new(persona, &headline) } else { old };
+        self.put(font, HeadlineFont::new(persona, ""), unless_set).await?;
+        self.put(brand, PersonaBrand::blank(persona), |old| PersonaBrand { font: text, ..old }).await
     }
 
     /// The library, the brand, and the record of the site.

@@ -149,7 +149,7 @@ impl<'a> Reader<'a> {
     }
 
     /// One that can't be loaded is empty.
-    async fn style_sheets(&self, pages: &[Page]) -> Vec<(Url, String)> {
+    pub async fn style_sheets(&self, pages: &[Page]) -> Vec<(Url, String)> {
         let mut sheets = Vec::new();
         for most in [STYLE_SHEETS_MAX - IMPORTED_SHEETS, STYLE_SHEETS_MAX] {
             let mut urls = website::site::style_sheets(pages, &sheets);

@@ -4,6 +4,7 @@ mod accept;
 mod bio;
 mod crawl;
 mod fetch;
+mod fonts;
 mod pictures;
 mod propose;
 

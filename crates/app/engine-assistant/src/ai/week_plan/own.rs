@@ -28,6 +28,8 @@ const EARLY_DAYS: i64 = 6;
 const TITLE_MAX: usize = 70;
 /// Characters below a card's headline.
 const ON_CARD_MAX: usize = 180;
+/// Characters of an answer's first sentence, which the card shows large.
+const ANSWER_MAX: usize = 280;
 const REASON_MAX: usize = 500;
 
 #[derive(Debug, Clone, Default)]
@@ -140,6 +142,13 @@ const fn is_drawable(letter: char) -> bool {
     !matches!(letter, '\u{2300}'..='\u{2bff}' | '\u{200d}' | '\u{fe0f}' | '\u{1f000}'..='\u{1faff}')
 }
 
+/// The first sentence, and as many more as look good on a card.
+fn opening(answer: &str) -> Option<&str> {
+    let mut starts = meaning::sentences(answer).into_iter().filter_map(|sentence| answer.get(..sentence.end));
+    let first = starts.next().filter(|first| first.chars().count() <= ANSWER_MAX)?;
+    Some(starts.take_while(|start| start.chars().count() <= ON_CARD_MAX).last().unwrap_or(first))
+}
+
 impl OwnWords {
     fn topic(&self) -> Topic {
         let title = if self.title.trim().is_empty() {
@@ -156,7 +165,7 @@ impl OwnWords {
 }
 
 impl Planner {
-    /// A short text stands whole below its title, and a longer one with its first sentence.
+    /// A short text stands whole below its title, and a longer one with its first sentence. An answer is larger than its lead-in.
     fn own_card(&self, topic: &Topic, writer: &Writer) -> Fields {
         let (headline, mut below) = (writer.plain(topic).headline, topic.clone());
         let body = topic.source.text.split_once("\n\n").filter(|(first, _)| first.starts_with(&topic.source.title));
@@ -165,6 +174,11 @@ impl Planner {
         let mut slide = card(&below, &headline, &self.language);
         if let Some(body) = body.filter(|body| slide.template == "statement" && body.chars().count() <= ON_CARD_MAX) {
             slide.fields.insert("text".to_owned(), body.to_owned());
+        }
+        let is_answer = topic.reason == self.call.engine.texts().questions.origin() && slide.template != "quote";
+        let answer = topic.source.text.split("\n\n").nth(1).filter(|_| is_answer);
+        if let Some(answer) = answer.and_then(opening) {
+            slide.fields = Fields::from([("headline".to_owned(), headline), ("answer".to_owned(), answer.to_owned())]);
         }
         slide.fields.values_mut().for_each(|words| words.retain(is_drawable));
         slide.fields
