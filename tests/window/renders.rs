@@ -10,6 +10,8 @@ const BEFORE_THE_LETTER: u64 = 1;
 const FOR_A_LETTER: u64 = 22;
 /// Components rendered from Today to a month that was shown before.
 const FOR_A_VISIT: u64 = 20;
+/// Components rendered when another account is selected.
+const FOR_A_SELECTION: u64 = 20;
 /// For each week, since a month has four to six.
 const ELEMENTS_IN_A_WEEK: u64 = 160;
 
@@ -85,6 +87,16 @@ fn a_month_that_was_shown_is_not_built_again() {
         location.hash = '#/calendar'; await until(() => one('.month.scrolls')); await rest(); return changes";
     assert_eq!(run(&window, changes), 0);
     window.resize(1280, 800);
+
+    // selecting an account renders two rows, and not all of them
+    window.show("#/accounts", ".account");
+    let select = "const rows = document.querySelectorAll('.account'); \
+        const select = async (row) => { row.dispatchEvent(new FocusEvent('focusin', { bubbles: true })); \
+            await until(() => row.matches('.selected')); await rest() }; \
+        await select(rows[0]); const before = renderCount(); await select(rows[1]); return renderCount() - before";
+    let renders = lowest(&window, select);
+    assert!(renders <= FOR_A_SELECTION, "{renders} components were rendered for a selection");
+    window.show("#/calendar", ".day .ev.scheduled");
 
     // the kept screen ignores keys, and follows what changed meanwhile
     let post = run(&window, "return one('.day .ev.scheduled').id.replace('event-', '')");

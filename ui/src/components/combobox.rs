@@ -43,7 +43,9 @@ pub fn Combobox(props: &ComboboxProps) -> Html {
     // left with something typed that is none of the entries
     let stuck = use_state_eq(|| false);
     let chosen = props.entries.iter().find(|entry| entry.key == props.value);
-    let found: Vec<Entry> = {
+    let found: Vec<Entry> = if typed.is_empty() {
+        props.entries.iter().take(SHOWN_MAX).cloned().collect()
+    } else {
         let alias = |entry: &Entry| {
             props.aliases.iter().find(|(key, _)| *key == entry.key.as_str()).map_or("", |(_, words)| *words)
         };

@@ -30,7 +30,7 @@ use self::connect::Action;
 use self::dialog::TESTED_AT_ONCE;
 use self::row::AccountRow;
 use crate::backend::{call, use_query_if};
-use crate::components::{Bar, Button, Empty, Icon, Look, Skeleton, To, view};
+use crate::components::{Bar, Button, Empty, Icon, Look, Skeleton, To, use_steady, view};
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::frame::persona::{use_accounts, use_persona};
 use crate::frame::team::{use_may, use_team};
@@ -147,11 +147,15 @@ pub fn AccountsScreen() -> Html {
         Some(_) => html! { <span class="num">{ t.count(living.len()) }</span> },
         None => Html::default(),
     };
+    // or every row would be rendered again with the screen
+    let (check, again) = (use_steady(check), use_steady(again));
+    let (change_way, remove) = (use_steady(change_way), use_steady(remove));
+    let select = use_callback(selected.setter(), |id: AccountId, selected| selected.set(Some(id)));
     let rows = living.iter().map(|view| {
         let id = view.account.id;
         html! {
             <AccountRow key={id.to_string()} view={(*view).clone()} {shared} publishers={publishers.clone()} selected={*selected == Some(id)} {may} checking={checking.contains(&id) && connecting.is_none()}
-                on_select={let selected = selected.clone(); Callback::from(move |id| selected.set(Some(id)))}
+                on_select={select.clone()}
                 on_check={check.clone()} on_reconnect={again.clone()} on_connect={change_way.clone()} on_remove={remove.clone()} />
         }
     });
