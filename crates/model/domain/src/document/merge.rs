@@ -1,10 +1,12 @@
 //! The three-way merge of two edits of a document, field by field.
 
-use serde_json::Value;
+use std::collections::HashSet;
+
+use serde_json::{Map, Value};
 
 /// Applies what `mine` changed of `base` to `theirs`. Fields that `mine` doesn't have stay as they are in `theirs`.
 pub(super) fn fields(base: &Value, mine: &Value, theirs: &Value, prose: &[&str]) -> Value {
-    let mut merged = theirs.as_object().cloned().unwrap_or_default();
+    let mut merged = Map::new();
     for (name, mine) in mine.as_object().into_iter().flatten() {
         let value = match (base.get(name), mine, theirs.get(name)) {
             (Some(base), _, Some(_)) if base == mine => continue,
@@ -18,12 +20,27 @@ pub(super) fn fields(base: &Value, mine: &Value, theirs: &Value, prose: &[&str])
         };
         merged.insert(name.clone(), value);
     }
-    Value::Object(merged)
+    with_other_fields(Value::Object(merged), theirs)
+}
+
+/// `body` with the fields of `other` that it lacks, in the order of `other`. A replaced field may be large, so it isn't copied.
+pub(super) fn with_other_fields(body: Value, other: &Value) -> Value {
+    let own = if let Value::Object(own) = body { own } else { Map::new() };
+    let keep = |(name, value): (&String, &Value)| {
+        (name.clone(), if own.contains_key(name) { Value::Null } else { value.clone() })
+    };
+    let mut all: Map<_, _> = other.as_object().into_iter().flatten().map(keep).collect();
+    all.extend(own);
+    Value::Object(all)
 }
 
 /// What either side added, without what either removed; in my order, then theirs.
 fn items(base: &[Value], mine: &[Value], theirs: &[Value]) -> Value {
-    let kept = mine.iter().filter(|item| theirs.contains(item) || !base.contains(item));
-    let added = theirs.iter().filter(|item| !base.contains(item) && !mine.contains(item));
+    if base == theirs {
+        return Value::Array(mine.to_vec());
+    }
+    let [in_base, in_mine, in_theirs] = [base, mine, theirs].map(|list| list.iter().collect::<HashSet<_>>());
+    let kept = mine.iter().filter(|item| in_theirs.contains(item) || !in_base.contains(item));
+    let added = theirs.iter().filter(|item| !in_base.contains(item) && !in_mine.contains(item));
     kept.chain(added).cloned().collect()
 }

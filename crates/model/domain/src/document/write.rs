@@ -189,7 +189,7 @@ impl Write {
         let merged = merge::fields(&base, &mine, old, rules.prose);
         // the fields of a newer version are kept as they are
         let known = self.checked(&rules.known(&merged))?;
-        Ok(Checked { body: merge::fields(&Value::Null, &known.body, &merged, &[]), ..known })
+        Ok(Checked { body: merge::with_other_fields(known.body, &merged), ..known })
     }
 
     /// What undoes it; `None` if it would be refused.
