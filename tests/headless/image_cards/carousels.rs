@@ -47,7 +47,7 @@ fn a_linked_article_is_shortened_to_fit_and_a_pasted_one_is_refused() {
 
     let refusal = |text: String| app.call("make_carousel", json!({ "text": text })).unwrap_err().message;
     assert!(refusal(paragraph.repeat(30)).contains("there is room for 10"));
-    assert!(refusal("Rye.".to_owned()).contains("enough text"));
+    assert!(refusal("Rye.\n\n#rye #bread".to_owned()).contains("enough text"));
 }
 
 #[test]

@@ -5,6 +5,7 @@ use contract::{ApiError, BadInput};
 use domain::document::image_card::ImageCard;
 use domain::image_cards::{Slide, Source, Spot};
 use domain::post::Content;
+use domain::text::closing::is_hashtag;
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
@@ -44,6 +45,12 @@ fn split(parts: &[&str], limits: &[usize]) -> Result<Vec<Slide>, CarouselProblem
         }
     }
     Err(problem)
+}
+
+/// A line of hashtags makes no point.
+fn without_hashtag_lines(text: &str) -> String {
+    let kept = text.lines().map(|line| if line.split_whitespace().all(is_hashtag) { "" } else { line });
+    kept.collect::<Vec<_>>().join("\n")
 }
 
 /// The page's title, headings and paragraphs, without what surrounds the article.
@@ -113,6 +120,7 @@ async fn split_into_slides(call: &Call, command: SplitIntoSlides) -> Result<Slid
     let splitting = blocking(move || match page {
         Some((body, content_type)) => split_article(&networks::page::decode(&body, &content_type), &limits),
         None => {
+            let parts: Vec<String> = parts.iter().map(|part| without_hashtag_lines(part)).collect();
             let parts: Vec<&str> = parts.iter().map(String::as_str).collect();
             split(&parts, &limits).map(|slides| Slides { slides, shortened: false })
         }

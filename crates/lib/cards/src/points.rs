@@ -1,15 +1,14 @@
 //! Finds the points that a text makes, and a headline for each in its own words.
 
 use crate::split::{
-    HEADING_MAX, Paragraph, SUBTITLE_MAX, SlideText, TITLE_MAX, cover, ends_in_abbreviation, length, paragraphs,
-    pieces, slide, spread,
+    HEADING_MAX, Paragraph, SlideText, TITLE_MAX, cover, ends_in_abbreviation, length, paragraphs, pieces, slide,
+    spread,
 };
 
-/// A longer sentence is divided between the headline and the text, if it has a place for that.
-const HEADLINE_MAX: usize = 90;
 /// Bullets that are all this short, such as ingredients, stay under the line that introduces them.
 const ITEM_MAX: usize = 36;
-const CLOSING_MAX: usize = 200;
+/// An introduction on the first slide, or a closing remark on the last.
+const REMARK_MAX: usize = 200;
 const BULLETS: [char; 9] = ['-', '*', '•', '–', '—', '→', '·', '▪', '・'];
 
 /// A first slide with the opening sentence, and a slide with a headline for each point: an item of a list, a section, a post
@@ -17,13 +16,12 @@ const BULLETS: [char; 9] = ['-', '*', '•', '–', '—', '→', '·', '▪', '
 pub fn split_by_point(parts: &[&str]) -> Vec<SlideText> {
     let mut lines: Vec<_> = parts.iter().flat_map(|part| paragraphs(part)).collect();
     let Some(mut first) = cover(&mut lines) else { return Vec::new() };
-    if let [lead, next, ..] = *lines.as_slice()
-        && !first.fields.contains_key("text")
-        && !(lead.begins_part || is_marked(lead.text))
-        && (has_number(next.text) || (is_marked(next.text) && length(next.text) > ITEM_MAX))
-        && length(lead.text) <= SUBTITLE_MAX
-    {
-        first.fields.insert("text".to_owned(), lines.remove(0).text.to_owned());
+    let introduction = introduction(&lines);
+    let subtitle = first.fields.get("text").map(String::as_str).into_iter();
+    let subtitle = subtitle.chain(lines.iter().take(introduction).map(|line| line.text)).collect::<Vec<_>>().join(" ");
+    if introduction > 0 && length(&subtitle) <= REMARK_MAX {
+        first.fields.insert("text".to_owned(), subtitle);
+        lines.drain(..introduction);
     }
     let points = points(&lines, parts.len() > 1);
     let is_list = points.iter().filter_map(|point| point.first()).filter(|line| is_marked(line)).count() > 1;
@@ -34,7 +32,7 @@ pub fn split_by_point(parts: &[&str]) -> Vec<SlideText> {
         let (headline, rest) = headline(without_bullet(line), length(&whole));
         let text: Vec<&str> = [rest.as_str()].into_iter().chain(others.iter().copied()).collect();
         let is_last = index >= 2 && index + 1 == points.len() && !is_marked(line) && !headline.is_empty();
-        if is_last && others.len() < 3 && length(&whole) <= CLOSING_MAX && (is_list || whole.contains(['?', '？', '؟']))
+        if is_last && others.len() < 3 && length(&whole) <= REMARK_MAX && (is_list || whole.contains(['?', '？', '؟']))
         {
             slides.push(slide("carousel_last", headline, &text.join("\n")));
         } else {
@@ -42,6 +40,18 @@ pub fn split_by_point(parts: &[&str]) -> Vec<SlideText> {
         }
     }
     slides
+}
+
+/// How many lines lead up to the text's list of points.
+fn introduction(lines: &[Paragraph<'_>]) -> usize {
+    let (before, list) = lines.split_at(lines.iter().position(|line| is_marked(line.text)).unwrap_or(0));
+    // quantities, prices and addresses are details
+    let is_point = |line: &Paragraph<'_>| length(line.text) > ITEM_MAX || !line.text.contains(char::is_numeric);
+    let is_list = match list.iter().position(|line| has_number(line.text)) {
+        Some(first) => first == 0,
+        None => list.iter().filter(|line| is_bullet(line.text) && is_point(line)).count() > 1,
+    };
+    if is_list && !before.iter().any(|line| line.begins_part) { before.len() } else { 0 }
 }
 
 /// The lines of each point.
@@ -65,9 +75,11 @@ fn points<'a>(lines: &[Paragraph<'a>], is_thread: bool) -> Vec<Vec<&'a str>> {
                 is_after_list
             }
             () if is_bullet(line.text) && has_number(head) => line.begins_block && current.len() >= before.len(),
-            () if is_bullet(line.text) => is_bullet(head) || (has_long_items && !is_thread && !is_bare),
+            () if is_bullet(line.text) => {
+                is_bullet(head) || (has_long_items && !is_after_list && !is_thread && (!is_bare || head.ends_with(':')))
+            }
             () if is_thread || is_bare || line.text.starts_with(char::is_lowercase) && !line.begins_block => false,
-            () if is_after_list && length(&current.concat()) + length(line.text) < CLOSING_MAX => false,
+            () if is_after_list && length(&current.concat()) + length(line.text) < REMARK_MAX => false,
             () => line.is_heading || line.begins_block || !has_blocks,
         };
         match points.last_mut().filter(|_| !begins) {
@@ -83,8 +95,8 @@ pub fn numbered(line: &str) -> Option<(u32, &str)> {
     let bare = line.strip_prefix(['#', '(']).unwrap_or(line);
     let (digits, rest) = bare.split_at(bare.find(|c: char| !c.is_ascii_digit()).filter(|end| *end <= 2)?);
     let marks = [". ", ") ", ".) ", "/ ", ": ", " - ", " – ", "、", "．", "\u{FE0F}\u{20E3}", "\u{20E3}"];
-    let words =
-        marks.into_iter().chain(line.starts_with('#').then_some(" ")).find_map(|mark| rest.strip_prefix(mark))?;
+    let words = marks.into_iter().chain(line.starts_with('#').then_some(" ")).find_map(|mark| rest.strip_prefix(mark));
+    let words = words.or(rest.strip_prefix(['.', ')']).filter(|words| words.starts_with(char::is_alphabetic)))?;
     Some((digits.parse().ok()?, words.trim_start())).filter(|(_, words)| !words.is_empty())
 }
 
@@ -123,8 +135,10 @@ fn headline(line: &str, whole: usize) -> (&str, String) {
         let places = marks.iter().flat_map(|mark| sentence.match_indices(*mark));
         let suits = |(at, mark): &(usize, &str)| {
             let (start, rest) = sentence.split_at(*at);
-            // a dash before a number is a range
-            let is_range = mark.starts_with(' ') && rest.chars().nth(3).is_some_and(char::is_numeric);
+            // a dash between numbers is a range
+            let is_range = mark.starts_with(' ')
+                && start.contains(char::is_numeric)
+                && rest.chars().nth(3).is_some_and(char::is_numeric);
             (least..=HEADING_MAX).contains(&length(start)) && length(rest) >= 12 && !is_range
         };
         places.take(8).filter(suits).map(|(at, mark)| at + mark.len()).min()
@@ -134,7 +148,7 @@ fn headline(line: &str, whole: usize) -> (&str, String) {
         return (headline.trim_end_matches([':', '：', '–', '—', '-', ' ', '\u{A0}', '\u{202F}']), capitalized(rest));
     }
     let end = match (length(sentence), after(&[", ", "; ", "，", "、", "، "], 24)) {
-        (..=HEADLINE_MAX, _) => sentence.len(),
+        (..=HEADING_MAX, _) => sentence.len(),
         (_, Some(clause)) => clause,
         (..=TITLE_MAX, None) if whole <= 2 * TITLE_MAX => sentence.len(),
         _ => return ("", line.to_owned()),

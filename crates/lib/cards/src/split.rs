@@ -8,7 +8,7 @@ use crate::points::split_by_point;
 
 /// Lengths are in Latin letters: see [`length`].
 pub const TITLE_MAX: usize = 160;
-pub const SUBTITLE_MAX: usize = 140;
+const SUBTITLE_MAX: usize = 140;
 pub const HEADING_MAX: usize = 70;
 const SENTENCE_MAX: usize = 440;
 /// What a line break takes of a slide's room.

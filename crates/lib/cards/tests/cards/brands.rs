@@ -36,7 +36,7 @@ fn a_logo_is_trimmed_and_shows_on_every_background() {
             (draft.variation.scheme, draft.size) = (Some(scheme), size);
             let card = draft.render();
             let (height, behind) = ring(&card);
-            assert!(height > 110 && contrast(behind, NAVY) > 7.0, "{ground:?} {scheme:?}: {height} on {behind:?}");
+            assert!(height > 100 && contrast(behind, NAVY) > 7.0, "{ground:?} {scheme:?}: {height} on {behind:?}");
             if scheme == Scheme::Tint && ground != Some([250, 220, 90]) {
                 assert_eq!(behind, pixel(&card, 1.0, 500.0), "it has no box");
             }

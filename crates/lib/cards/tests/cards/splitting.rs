@@ -61,7 +61,7 @@ fn no_word_is_lost_moved_or_cut() {
 #[test]
 fn each_point_gets_a_headline_however_the_list_is_written() {
     for [one, two] in
-        [["1. ", "2. "], ["1) ", "2) "], ["Tip 1: ", "Tip 2: "], ["1️⃣ ", "2️⃣ "], ["✅ ", "✅ "], ["- ", "- "]]
+        [["1. ", "2. "], ["1)", "2)"], ["Tip 1: ", "Tip 2: "], ["1️⃣ ", "2️⃣ "], ["✅ ", "✅ "], ["- ", "- "]]
     {
         for (within, between) in [(". ", "\n"), (": ", "\n\n"), (" – ", "\r\n"), ("\n", "\n\n"), ("\n\n", "\n\n")] {
             let points =
@@ -75,4 +75,12 @@ fn each_point_gets_a_headline_however_the_list_is_written() {
             assert_eq!(slides[3].template, "carousel_last");
         }
     }
+}
+
+#[test]
+fn an_introduction_joins_the_first_slide_and_ingredients_stay_together() {
+    let tips = split(&["Back pain? It's common.\n\nWhat helps:\n- Walk\n- Swim"], 10).unwrap();
+    assert_eq!(texts(&tips), [["Back pain?", "It's common. What helps:"], ["Walk", ""], ["Swim", ""]]);
+    let recipe = split(&["Rye\n\nYou need:\n- 500 g flour\n- 10 g salt"], 10).unwrap();
+    assert_eq!(texts(&recipe), [["Rye", ""], ["You need", "- 500 g flour\n- 10 g salt"]]);
 }
