@@ -142,6 +142,8 @@ impl Store {
 }
 
 const NOT_STORED: &str = "a change was not stored";
+/// In mutations. The writer's cache is sized for imports, and small changes would fill it with pages that nobody reads again.
+const SHRINK_EVERY: u64 = 128;
 
 /// A transaction that writes: it has the database's lock from its beginning on.
 #[boxed::boxed]
@@ -204,6 +206,9 @@ async fn write(transaction: &DatabaseTransaction, read: &WorkingSet, commit: &Co
             (Some(Record::Post(stored)), Record::Post(post)) if is_first_write => {
                 table::post::update(transaction, stored, post).await?;
             }
+            (Some(Record::Job(stored)), Record::Job(job)) if is_first_write => {
+                table::update_job(transaction, stored, job).await?;
+            }
             _ => table::save(transaction, record).await?,
         }
     }
@@ -213,5 +218,8 @@ async fn write(transaction: &DatabaseTransaction, read: &WorkingSet, commit: &Co
         _ => None,
     });
     let seq = mutation_log::append(transaction, &commit.log, posts.next(), commit.coalesce).await?;
+    if seq.is_multiple_of(SHRINK_EVERY) {
+        transaction.execute_unprepared("PRAGMA shrink_memory").await?;
+    }
     Ok(Committed { seq, touched: touched.into_iter().collect() })
 }

@@ -46,6 +46,16 @@ impl Store {
         self.select(TABLE, clauses, vec![serde_json::json!(ids).to_string().into()]).await
     }
 
+    /// Whether there is a document of one of these types that isn't deleted.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    #[boxed::boxed]
+    pub async fn has_documents(&self, kinds: &[&str]) -> Result<bool, StoreError> {
+        let sql = "SELECT 1 FROM document WHERE type IN (SELECT value FROM json_each(?)) AND deleted = 0 LIMIT 1";
+        Ok(!self.bulk_query(sql, vec![serde_json::json!(kinds).to_string().into()]).await?.is_empty())
+    }
+
     /// The documents of one type, or of all, that aren't deleted; oldest first.
     ///
     /// # Errors

@@ -296,7 +296,8 @@ impl Store {
     }
 
     async fn jobs(&self, rows: Select<row::Entity>) -> Result<Vec<Job>, StoreError> {
-        rows.all(&self.readers).await?.iter().map(|row| from_json(TABLE, &row.id, &row.data)).collect()
+        let rows = rows.select_only().columns([row::Column::Id, row::Column::Data]).into_tuple::<(String, String)>();
+        rows.all(&self.readers).await?.into_iter().map(|(id, data)| from_json(TABLE, &id, &data)).collect()
     }
 }
 

@@ -1,10 +1,11 @@
 use domain::id::JobId;
 use sea_orm::entity::prelude::*;
-use sea_orm::{DbBackend, NotSet, QueryOrder, QueryTrait, Set};
+use sea_orm::{QueryOrder, Statement};
 
 use crate::error::StoreError;
 use crate::mutate::JobLogEntry;
 use crate::store::Store;
+use crate::table::statement;
 use crate::time::{instant, micros};
 
 entity! {
@@ -20,19 +21,17 @@ entity! {
 /// Rows of one statement: far below the 32,766 values that SQLite binds.
 const ROWS: usize = 500;
 
-fn new_row(entry: &JobLogEntry) -> row::ActiveModel {
-    row::ActiveModel {
-        n: NotSet,
-        job: Set(entry.job.to_string()),
-        at: Set(micros(entry.at)),
-        step: Set(entry.step.clone()),
-        detail: Set(entry.detail.clone()),
-    }
+fn insert(entries: &[JobLogEntry]) -> Statement {
+    let rows = vec!["(?, ?, ?, ?)"; entries.len()].join(", ");
+    let values = entries.iter().flat_map(|JobLogEntry { job, at, step, detail }| {
+        [Value::from(job.to_string()), micros(*at).into(), step.as_str().into(), detail.as_str().into()]
+    });
+    statement(format!("INSERT INTO job_log (job, at, step, detail) VALUES {rows}"), values)
 }
 
 pub(crate) async fn append(db: &impl ConnectionTrait, entries: &[JobLogEntry]) -> Result<(), StoreError> {
     for entries in entries.chunks(ROWS) {
-        row::Entity::insert_many(entries.iter().map(new_row)).exec_without_returning(db).await?;
+        db.execute_raw(insert(entries)).await?;
     }
     Ok(())
 }
@@ -44,7 +43,7 @@ impl Store {
     /// Nothing was written.
     #[boxed::boxed]
     pub async fn add_to_job_log(&self, entry: &JobLogEntry) -> Result<(), StoreError> {
-        self.execute(row::Entity::insert(new_row(entry)).build(DbBackend::Sqlite)).await.map(drop)
+        self.execute(insert(std::slice::from_ref(entry))).await.map(drop)
     }
 
     /// What happened to a delivery, oldest first, in the order in which it was written whatever the clock said.

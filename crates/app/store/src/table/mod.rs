@@ -48,7 +48,7 @@ use sea_orm::{DbBackend, Statement, Value};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-pub(crate) use self::record::{delete, load, load_all, save, save_all};
+pub(crate) use self::record::{delete, load, load_all, save, save_all, update_job};
 use crate::error::StoreError;
 use crate::store::Store;
 

@@ -6,13 +6,13 @@ use domain::id::{PersonId, PostId};
 use jiff::Timestamp;
 use sea_orm::entity::prelude::*;
 use sea_orm::sea_query::{Expr, ExprTrait as _};
-use sea_orm::{NotSet, QueryOrder, QuerySelect, Set};
+use sea_orm::{QueryOrder, QuerySelect, Set};
 use serde_json::Value;
 
 use crate::error::StoreError;
 use crate::mutate::{Commit, LogEntry};
 use crate::store::Store;
-use crate::table::{from_json, parsed, to_json};
+use crate::table::{from_json, parsed, statement, to_json};
 use crate::time::{instant, micros};
 
 const TABLE: &str = "mutation_log";
@@ -183,6 +183,9 @@ pub(crate) async fn append(
     coalesce: bool,
 ) -> Result<u64, StoreError> {
     let post = post.map(|post| post.to_string());
+    if !coalesce {
+        return insert(db, entry, post).await;
+    }
     let last = row::Entity::find()
         .select_only()
         .columns([row::Column::Seq, row::Column::BeganAt, row::Column::At, row::Column::Actor, row::Column::Name])
@@ -192,7 +195,7 @@ pub(crate) async fn append(
         .into_model::<Last>()
         .one(db)
         .await?;
-    let mut replaced = last.as_ref().filter(|last| coalesce && last.may_be_replaced_by(entry, post.as_deref()));
+    let mut replaced = last.as_ref().filter(|last| last.may_be_replaced_by(entry, post.as_deref()));
     let mut joined = None;
     if let Some(last) = replaced {
         let (mut before, base) = (data_of(db, last.seq).await?, entry.data.pointer("/since/base"));
@@ -210,28 +213,28 @@ pub(crate) async fn append(
             joined = Some(before);
         }
     }
-    let seq = replaced.map_or_else(|| last.as_ref().map_or(0, |last| last.seq).saturating_add(1), |last| last.seq);
-    let id = seq.to_string();
-    let data = to_json(TABLE, &id, joined.as_ref().unwrap_or(&entry.data))?;
-    if replaced.is_some() {
-        let row = row::ActiveModel { seq: Set(seq), at: Set(micros(entry.at)), data: Set(data), ..Default::default() };
-        row::Entity::update(row).validate()?.exec(db).await?;
-    } else {
-        let row = row::ActiveModel {
-            seq: Set(seq),
-            began_at: Set(micros(entry.at)),
-            at: Set(micros(entry.at)),
-            actor: Set(entry.actor.to_string()),
-            name: Set(entry.name.clone()),
-            subject: Set(post),
-            data: Set(data),
-            inverse: Set(entry.inverse.as_ref().map(|inverse| to_json(TABLE, &id, inverse)).transpose()?),
-            // left out of the statement by all others, as it was before there was such a column
-            undoes: entry.undoes.map_or(NotSet, |undoes| Set(i64::try_from(undoes).ok())),
-        };
-        row::Entity::insert(row).exec_without_returning(db).await?;
-    }
+    let Some(&Last { seq, .. }) = replaced else { return insert(db, entry, post).await };
+    let data = to_json(TABLE, &seq.to_string(), joined.as_ref().unwrap_or(&entry.data))?;
+    let row = row::ActiveModel { seq: Set(seq), at: Set(micros(entry.at)), data: Set(data), ..Default::default() };
+    row::Entity::update(row).validate()?.exec(db).await?;
     Ok(u64::try_from(seq).unwrap_or(0))
+}
+
+/// `seq` is the row id, so SQLite takes the number after the highest.
+async fn insert(db: &impl ConnectionTrait, entry: &LogEntry, post: Option<String>) -> Result<u64, StoreError> {
+    let sql = "INSERT INTO mutation_log (began_at, at, actor, name, subject, data, inverse, undoes) \
+               VALUES (?, ?, ?, ?, ?, ?, ?, ?)";
+    let values = [
+        micros(entry.at).into(),
+        micros(entry.at).into(),
+        entry.actor.to_string().into(),
+        entry.name.as_str().into(),
+        post.into(),
+        to_json(TABLE, "", &entry.data)?.into(),
+        entry.inverse.as_ref().map(|inverse| to_json(TABLE, "", inverse)).transpose()?.into(),
+        entry.undoes.and_then(|undoes| i64::try_from(undoes).ok()).into(),
+    ];
+    Ok(db.execute_raw(statement(sql, values)).await?.last_insert_id())
 }
 
 /// What an entry says; one that is damaged says nothing, and keeps nobody from writing on.

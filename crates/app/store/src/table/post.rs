@@ -10,7 +10,7 @@ use sea_orm::{DbBackend, ExprTrait, QueryOrder, QueryResult, QuerySelect, Select
 use crate::error::StoreError;
 use crate::store::Store;
 use crate::table::many::{execute_all, upsert};
-use crate::table::{from_json, parsed, post_media, post_target, reply, signs, to_json};
+use crate::table::{from_json, parsed, post_media, post_target, reply, signs, statement, to_json};
 use crate::time::{instant, micros};
 
 pub(crate) const TABLE: &str = "post";
@@ -85,8 +85,12 @@ pub(crate) async fn save_all(db: &impl ConnectionTrait, posts: &[&Post]) -> Resu
 pub(crate) async fn update(db: &impl ConnectionTrait, stored: &Post, post: &Post) -> Result<(), StoreError> {
     if stored.draft != post.draft {
         save_all(db, &[post]).await?;
-    } else if stored != post {
+    } else if *post != (Post { status: post.status, ..stored.clone() }) {
         db.execute_raw(insert(&[post])?).await?;
+    } else if stored.status != post.status {
+        let id = post.id.to_string();
+        let values = [post.status.wire().into(), to_json(TABLE, &id, post)?.into(), id.into()];
+        db.execute_raw(statement("UPDATE post SET status = ?, data = ? WHERE id = ?", values)).await?;
     }
     Ok(())
 }

@@ -1,6 +1,7 @@
 //! Reads and writes records of every kind. A row has the record's id, its JSON in `data`, and copies of the fields that
 //! queries filter or sort by.
 
+use domain::job::Job;
 use domain::{Key, Record};
 use jiff::Timestamp;
 use sea_orm::{ConnectionTrait, Statement, Value};
@@ -114,17 +115,7 @@ pub(crate) async fn save(db: &impl ConnectionTrait, record: &Record) -> Result<(
             .set("remote_id", &account.profile.remote_id)
             .set("removed", account.removed)
             .set("created_at", micros(account.created_at)),
-        Record::Job(job) => Row::new(key, job)?
-            .set("post", job.post.to_string())
-            .set("account", job.account.to_string())
-            .set("state", job.state.wire())
-            .set("due_at", micros(job.due_at))
-            .set("not_before", job.not_before.map(micros))
-            .set("deadline", job.deadline.map(micros))
-            .set("lease_until", job.lease_until.map(micros))
-            .set("wake_at", job.wake_at().map(micros))
-            .set("finished_at", job.finished_at.map(micros))
-            .set("hash", job.hash.to_string()),
+        Record::Job(job) => job_row(job)?,
         Record::Media(media) => Row::new(key, media)?
             .set("kind", media.kind.extension())
             .set("width", i64::from(media.width))
@@ -156,6 +147,30 @@ pub(crate) async fn save(db: &impl ConnectionTrait, record: &Record) -> Result<(
         Record::Board(board) => Row::new(key, board)?.listed(false, board.updated_at, board.updated_at),
         Record::Organisation(team) => Row::new(key, team)?.listed(false, team.created_at, team.updated_at),
     };
+    db.execute_raw(row.upsert()).await?;
+    Ok(())
+}
+
+fn job_row(job: &Job) -> Result<Row, StoreError> {
+    Ok(Row::new(Key::Job(job.id), job)?
+        .set("post", job.post.to_string())
+        .set("account", job.account.to_string())
+        .set("state", job.state.wire())
+        .set("due_at", micros(job.due_at))
+        .set("not_before", job.not_before.map(micros))
+        .set("deadline", job.deadline.map(micros))
+        .set("lease_until", job.lease_until.map(micros))
+        .set("wake_at", job.wake_at().map(micros))
+        .set("finished_at", job.finished_at.map(micros))
+        .set("hash", job.hash.to_string()))
+}
+
+/// As [`save`], over the `stored` job. SQLite rewrites the index pages of every column that is set, even to the same value.
+pub(crate) async fn update_job(db: &impl ConnectionTrait, stored: &Job, job: &Job) -> Result<(), StoreError> {
+    let mut row = job_row(job)?;
+    if (stored.post, stored.account, stored.due_at) == (job.post, job.account, job.due_at) {
+        row.updated.retain(|column| !["post", "account", "due_at"].contains(column));
+    }
     db.execute_raw(row.upsert()).await?;
     Ok(())
 }

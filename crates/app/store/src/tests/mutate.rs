@@ -2,7 +2,8 @@ use std::collections::BTreeSet;
 use std::convert::Infallible;
 use std::sync::Arc;
 
-use domain::post::Post;
+use domain::job::{Job, JobState};
+use domain::post::{Post, PostStatus};
 use domain::{Key, Record, Step};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
@@ -288,4 +289,34 @@ fn a_mutation_may_move_between_threads() {
         may_move(store.posts_page(&crate::PostFilter::default(), crate::Order::Changed, None, 10));
     }
     let _ = check;
+}
+
+#[tokio::test]
+async fn a_step_of_a_delivery_leaves_the_indexes_of_unchanged_columns_alone() {
+    const FRAME: u64 = 4_096 + 24;
+    let laptop = Laptop::new();
+    let store = laptop.open().await;
+    let post = planned(1, "rye", now(), &[1]);
+    let records = |status, state, due_at| {
+        vec![Record::Job(Job { state, ..job(&post, 1, due_at) }), Record::Post(Post { status, ..post.clone() })]
+    };
+    let pages = || std::fs::metadata(laptop.dir().join("sendoff.db-wal")).unwrap().len() / FRAME;
+    let pages_of = async |writes: Vec<Record>| {
+        let before = pages();
+        let done = store.mutate(|set| match set.get(Key::Post(post.id)) {
+            None => Step::Need(writes.iter().map(Record::key).collect()),
+            Some(_) => Step::Done(Ok::<_, Infallible>(commit(writes.clone()))),
+        });
+        done.await.unwrap().unwrap();
+        pages() - before
+    };
+    store.put(records(PostStatus::Scheduled, JobState::Prepared, now())).await;
+    let written = pages_of(records(PostStatus::Publishing, JobState::Sending, now())).await;
+    assert!(written <= 14, "{written} pages");
+    assert_eq!(store.statuses(&[post.id]).await.unwrap()[&post.id], PostStatus::Publishing);
+
+    let [later, end] = [1, 2].map(|hours| now() + SignedDuration::from_hours(hours));
+    pages_of(records(PostStatus::Scheduled, JobState::Scheduled, later)).await;
+    assert_eq!(store.jobs_of_account(account(1).id, later, end).await.unwrap().len(), 1, "a new time is indexed");
+    store.verify().await.unwrap();
 }
