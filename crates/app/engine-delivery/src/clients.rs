@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contract::{ApiError, Code};
+use domain::document::Registered as _;
 use domain::document::client_decisions::{ClientDecisions, ClientState, Entry};
 use domain::document::client_policy::ClientPolicy;
 use domain::document::client_review::ClientReview;
@@ -77,15 +78,23 @@ impl<'a> Clients<'a> {
     }
 }
 
+/// Without a policy or a decision, no client stops any post.
+pub(crate) async fn may_stop_any(engine: &Engine) -> Result<bool, ApiError> {
+    engine.store.has_documents(&[ClientPolicy::TYPE.wire(), ClientDecisions::TYPE.wire()]).await.map_err(storage)
+}
+
 /// Whether a client keeps this delivery from starting.
 #[boxed::boxed]
 pub async fn stops(engine: &Engine, job: &Job) -> bool {
+    if job.begun() || matches!(may_stop_any(engine).await, Ok(false)) {
+        return false;
+    }
     let (Ok(post), Ok(account)) = (engine.post(job.post).await, engine.account(job.account).await) else {
         return false;
     };
     let accounts = Accounts::from([(account.id, account)]);
     let clients = Clients::load(engine, &accounts, vec![&post]).await;
-    !job.begun() && !clients.is_ok_and(|clients| clients.obstacle(&post, job.account).is_none())
+    !clients.is_ok_and(|clients| clients.obstacle(&post, job.account).is_none())
 }
 
 /// Whether the workspace has ever sent a review or required an approval.

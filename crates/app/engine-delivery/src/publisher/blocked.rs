@@ -19,7 +19,7 @@ use store::{Order, PostFilter};
 
 use super::BATCH;
 use super::overdue::Situation;
-use crate::clients::Clients;
+use crate::clients::{Clients, may_stop_any};
 
 const CHECK_EVERY: Duration = Duration::from_secs(5);
 /// The first warning comes this long before the post's time. A missing approval is no problem until then.
@@ -87,6 +87,9 @@ type Obstacle = (BlockedBy, Option<String>);
 
 /// Posts with a delivery due by `until` that lacks a client's approval.
 async fn stopped_by_clients(engine: &Engine, until: Timestamp) -> Result<BTreeMap<PostId, Option<Obstacle>>, ApiError> {
+    if !may_stop_any(engine).await? {
+        return Ok(BTreeMap::new());
+    }
     let mut jobs = engine.store.jobs_to_look_at(None, until, BATCH).await.map_err(storage)?;
     jobs.retain(|job| !job.begun());
     if jobs.is_empty() {

@@ -28,79 +28,101 @@ const NAP: Duration = Duration::from_secs(1);
 /// How often a ticket is asked for, a [`NAP`] apart, while the clock of a team's server is behind that of this computer.
 const TICKETS_ASKED: u32 = 10;
 
-/// Takes a waiting job as far as it gets now.
+/// A delivery whose next request is frozen.
+struct Ready {
+    prepared: Job,
+    account: Account,
+    credential: Credential,
+    files: Vec<ImageFile>,
+}
+
+/// Takes a waiting job as far as it gets now. It is `early` if it [`carries_video`].
+///
+/// A thousand of these may wait at once, so the steps are boxed and take memory only while they run.
 pub(super) async fn deliver(
     engine: &Shared,
-    lane: &Lane,
-    bell: &Notify,
-    job: Job,
-    steady_for: impl Fn(Duration) -> bool,
+    (lane, bell): (&Lane, &Notify),
+    mut job: Box<Job>,
+    early: bool,
+    steady_for: impl Fn(Duration) -> bool + Copy,
 ) {
-    let early = carries_video(engine, &job).await;
     let making = if early { &lane.filming } else { &lane.making };
     let mut making = Some(making.lock().await);
     let mut turn = None;
-    let Some(mut job) = team::claim(engine, &job).await else { return };
-    fail_point!("publisher-claimed");
     loop {
-        let Some((post, account)) = load(engine, &job).await else { return };
-        // not even an image leaves this computer of what nobody signed off; what may be out already is made ready
-        if !was_out(&job) && !is_signed(&post, &job) {
-            return wait_for_sign_off(engine, &job).await;
-        }
-        let Some(mut credential) = session(engine, &job, &account).await else { return };
-        let Some(checked) = Box::pin(look_first(engine, job, &account)).await else { return };
-        let Some(prepared) = prepare(engine, &checked, &post, &account, &credential).await else { return };
-        let files = files_of_request(engine, &prepared, &post, &account).await;
-        fail_point!("publisher-prepared");
+        let Some(ready) = Box::pin(make_ready(engine, job)).await else { return };
         drop(making.take());
-        if !wait_for_minute(engine, bell, &prepared).await {
+        if !wait_for_minute(engine, bell, &ready.prepared).await {
             return;
         }
         if turn.is_none() {
             turn = Some(lane.sending.lock().await);
             // of a thread that has begun the rest follows
             if !running(engine) || !steady_for(Duration::ZERO) {
-                return stand_down(engine, &prepared).await;
+                return Box::pin(stand_down(engine, &ready.prepared)).await;
             }
         }
-        // a film is made ready long before its minute: its sign-in may have to be renewed by now, and a plug-in may have been disabled
-        if early || account.network.is_plugin() {
-            match session(engine, &prepared, &account).await {
-                Some(fresh) => credential = fresh,
-                None => return,
-            }
-        }
-        if !kind::make_way(engine, &prepared, &account).await {
-            return;
-        }
-        let Ok(adapter) = engine.adapter_of(&account).await else { return };
-        let Some((sending, timer)) = ticket(engine, &prepared, &account).await else { return };
-        fail_point!("publisher-ticket");
-        let Some(after) = send(engine, &sending, &timer, &account, (&*adapter, &credential), &files).await else {
-            return;
-        };
-        fail_point!("publisher-reported");
-        match after.state {
-            JobState::Published => {
-                if after.post.is_listed() && lane.announced.lock().await.replace(after.due_at) != Some(after.due_at) {
-                    notices::published(engine, &after).await;
-                }
-                return;
-            }
-            // the next part of a thread goes out at once
-            JobState::Scheduled if after.not_before.is_none() => {
-                let Some(claimed) = team::claim(engine, &after).await else { return };
-                job = claimed;
-            }
-            JobState::Refused => return refused(engine, &after, &account).await,
-            // before the account's next post goes out, which would hide whether this one came and went
-            JobState::Reconciling if after.not_before.is_none_or(|at| at <= engine.now()) => {
-                return look_up::look_up(engine, after, steady_for).await;
-            }
-            _ => return,
-        }
+        let Some(rest) = Box::pin(publish(engine, lane, ready, early, steady_for)).await else { return };
+        job = rest;
     }
+}
+
+/// Claims the job, and prepares its next part.
+async fn make_ready(engine: &Shared, job: Box<Job>) -> Option<Box<Ready>> {
+    let job = team::claim(engine, &job).await?;
+    fail_point!("publisher-claimed");
+    let (post, account) = load(engine, &job).await?;
+    // not even an image leaves this computer of what nobody signed off; what may be out already is made ready
+    if !was_out(&job) && !is_signed(&post, &job) {
+        wait_for_sign_off(engine, &job).await;
+        return None;
+    }
+    let credential = session(engine, &job, &account).await?;
+    let checked = Box::pin(look_first(engine, job, &account)).await?;
+    let prepared = prepare(engine, &checked, &post, &account, &credential).await?;
+    let files = files_of_request(engine, &prepared, &post, &account).await;
+    fail_point!("publisher-prepared");
+    Some(Box::new(Ready { prepared, account, credential, files }))
+}
+
+/// Sends the part that is ready. Returns the job if its next part goes out at once.
+async fn publish(
+    engine: &Shared,
+    lane: &Lane,
+    ready: Box<Ready>,
+    early: bool,
+    steady_for: impl Fn(Duration) -> bool,
+) -> Option<Box<Job>> {
+    let Ready { prepared, account, mut credential, files } = *ready;
+    // a film is made ready long before its minute: its sign-in may have to be renewed by now, and a plug-in may have been disabled
+    if early || account.network.is_plugin() {
+        credential = session(engine, &prepared, &account).await?;
+    }
+    if !kind::make_way(engine, &prepared, &account).await {
+        return None;
+    }
+    let adapter = engine.adapter_of(&account).await.ok()?;
+    let (sending, timer) = ticket(engine, &prepared, &account).await?;
+    fail_point!("publisher-ticket");
+    let after = send(engine, &sending, &timer, &account, (&*adapter, &credential), &files).await?;
+    fail_point!("publisher-reported");
+    match after.state {
+        JobState::Published => {
+            let is_news =
+                after.post.is_listed() && lane.announced.lock().await.replace(after.due_at) != Some(after.due_at);
+            if is_news {
+                notices::published(engine, &after).await;
+            }
+        }
+        JobState::Scheduled if after.not_before.is_none() => return Some(Box::new(after)),
+        JobState::Refused => refused(engine, &after, &account).await,
+        // before the account's next post goes out, which would hide whether this one came and went
+        JobState::Reconciling if after.not_before.is_none_or(|at| at <= engine.now()) => {
+            look_up::look_up(engine, after, steady_for).await;
+        }
+        _ => {}
+    }
+    None
 }
 
 /// Looks for the request that the user chose to send again, and for the ids of parts that they marked as posted. Returns the job if
@@ -137,7 +159,7 @@ async fn wait_for_minute(engine: &Engine, bell: &Notify, prepared: &Job) -> bool
         tokio::select! {
             () = engine.ports.clock.sleep(left.min(NAP)) => {}
             () = bell.notified() => {
-                let stored = engine.record(Key::Job(prepared.id)).await;
+                let stored = Box::pin(engine.record(Key::Job(prepared.id))).await;
                 if matches!(stored, Ok(Record::Job(job)) if job.fence != prepared.fence) {
                     return false;
                 }
@@ -158,15 +180,15 @@ fn running(engine: &Engine) -> bool {
 }
 
 /// What goes out next needs more time than images do.
-pub(super) async fn carries_video(engine: &Engine, job: &Job) -> bool {
-    let Some((post, account)) = load(engine, job).await.filter(|_| kind::sends_files(job)) else { return false };
+pub(super) async fn carries_video(engine: &Engine, job: &Job, loaded: Option<&(Post, Account)>) -> bool {
+    let Some((post, account)) = loaded.filter(|_| kind::sends_files(job)) else { return false };
     let content = post.draft.content_for(job.account);
     if !job.begun() && content.is_some_and(|content| content.options.has_document(account.network)) {
         return true;
     }
     let Some((content, next)) = content.zip(job.next_part()) else { return false };
     let images: Vec<_> =
-        files::parts_of_request(content, &account, next).into_iter().flat_map(|part| part.images).collect();
+        files::parts_of_request(content, account, next).into_iter().flat_map(|part| part.images).collect();
     for image in images {
         if let Ok(media) = engine.media(image.media).await
             && media.kind.is_video()

@@ -47,8 +47,10 @@ use std::time::Duration;
 use contract::program::Publishing;
 use contract::{ApiError, Origin, Tag};
 use domain::Mutation;
+use domain::account::Account;
 use domain::id::{AccountId, JobId, PostId};
 use domain::job::{Job, JobState, Reason, plus};
+use domain::post::Post;
 use engine_core::blocking::spawn;
 use engine_core::engine::{Engine, Note, Shared};
 use engine_core::errors::storage;
@@ -67,6 +69,9 @@ use self::watch::{Seen, Watch};
 const TICK: Duration = Duration::from_secs(10);
 /// The shortest between two looks: of many deliveries each is news, and every look goes over all of them.
 const SHORTEST: Duration = Duration::from_millis(250);
+/// In a burst, that time is this long for each delivery in flight, up to [`SHORTEST_MAX`].
+const SHORTEST_EACH: Duration = Duration::from_millis(2);
+const SHORTEST_MAX: Duration = Duration::from_secs(1);
 /// A delivery is claimed this much before it is due, so that images are there when the minute comes.
 pub const LEAD_S: i64 = 40;
 /// And so much before if it carries a video: large ones take minutes, and the network works on them.
@@ -96,6 +101,15 @@ pub(crate) struct Running {
 }
 
 impl Running {
+    fn between_looks(&self) -> Duration {
+        let in_flight = u32::try_from(self.in_flight.len()).unwrap_or(u32::MAX);
+        SHORTEST_EACH.saturating_mul(in_flight).clamp(SHORTEST, SHORTEST_MAX)
+    }
+
+    fn is_last_late(&self, job: JobId) -> bool {
+        self.last_late.values().any(|(last, _)| *last == job)
+    }
+
     /// Whether a late delivery is taken on now. One that had to wait for something keeps no distance to itself.
     fn takes_on_late(&mut self, job: &Job, now: Timestamp) -> bool {
         let near = |(other, at): &(JobId, Timestamp)| *other != job.id && plus(*at, LATE_DISTANCE_S) > now;
@@ -115,8 +129,7 @@ impl Running {
     /// for as long as their grace times last. A limit of the network holds for all of the account.
     fn has_ended(&mut self, job: &Job) {
         let limited = matches!(job.reason, Some(Reason::RateLimited { .. }));
-        let is_last = self.last_late.get(&job.account).is_some_and(|(last, _)| *last == job.id);
-        if is_last && !job.begun() && !limited {
+        if self.is_last_late(job.id) && !job.begun() && !limited {
             self.last_late.remove(&job.account);
         }
     }
@@ -173,7 +186,7 @@ pub(crate) async fn run(engine: &Shared, state: &mut State) {
         }
         signal.update(engine);
         overdue::pauses::observe(engine);
-        let early = SHORTEST.saturating_sub(uptime.saturating_sub(looked));
+        let early = lock(running).between_looks().saturating_sub(uptime.saturating_sub(looked));
         if !early.is_zero() {
             // with every news at the clock, so that nobody resumes under one that is about to pause it
             sleep_or_news(engine, early).await;
@@ -266,12 +279,14 @@ async fn tick(engine: &Shared, running: &SharedRunning, first: bool) -> Result<O
             JobState::Reconciling if closed.is_none() && job.not_before.is_none_or(|at| at <= now) => {
                 start(engine, running, job, Work::LookUp);
             }
-            state if state.before_send() => match hand::is_by_hand(engine, &job).await {
-                true => next = hand::waiting(engine, job, now, paused).await.into_iter().chain(next).min(),
-                false => {
+            state if state.before_send() => match deliver::load(engine, &job).await {
+                Some((post, account)) if post.is_manual_for(&account) => {
+                    next = hand::waiting(engine, job, now, paused).await.into_iter().chain(next).min();
+                }
+                loaded => {
                     let unchecked = unchecked.contains(&job.account);
                     let moment = Moment { now, paused, first, unchecked, closed: closed.as_deref() };
-                    missed.extend(waiting(engine, running, job, moment).await);
+                    missed.extend(waiting(engine, running, job, loaded.as_ref(), moment).await);
                 }
             },
             _ => {}
@@ -314,7 +329,13 @@ struct Moment<'a> {
 }
 
 /// A delivery that has not been sent. Gives it back if it is missed.
-async fn waiting(engine: &Shared, running: &SharedRunning, mut job: Job, moment: Moment<'_>) -> Option<Job> {
+async fn waiting(
+    engine: &Shared,
+    running: &SharedRunning,
+    mut job: Job,
+    loaded: Option<&(Post, Account)>,
+    moment: Moment<'_>,
+) -> Option<Job> {
     let Moment { now, paused, first, unchecked, closed } = moment;
     // a clock that nobody trusts makes nothing late
     if matches!(engine.publishing(), Publishing::ClockJumped { .. }) {
@@ -353,7 +374,8 @@ async fn waiting(engine: &Shared, running: &SharedRunning, mut job: Job, moment:
     if paused || closed.is_some() || held || backing_off || unchecked {
         return None;
     }
-    if plus(now, LEAD_S) < job.due_at && !deliver::carries_video(engine, &job).await {
+    let early = deliver::carries_video(engine, &job, loaded).await;
+    if plus(now, LEAD_S) < job.due_at && !early {
         return None;
     }
     if !begun && (team::waits_for_approval(engine, &job).await || Box::pin(repost::is_early(engine, &job)).await) {
@@ -375,13 +397,13 @@ async fn waiting(engine: &Shared, running: &SharedRunning, mut job: Job, moment:
         }
         return None;
     }
-    start(engine, running, job, Work::Deliver);
+    start(engine, running, job, Work::Deliver { early });
     None
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Work {
-    Deliver,
+    Deliver { early: bool },
     LookUp,
 }
 
@@ -399,6 +421,7 @@ fn start(engine: &Shared, running: &SharedRunning, job: Job, work: Work) {
         Arc::clone(running.lanes.entry(job.account).or_default())
     };
     let place = Place { running: Arc::clone(running), job: job.id, engine: Arc::clone(engine) };
+    let job = Box::new(job);
     spawn(async move {
         let outcome = AssertUnwindSafe(attend(&place, &lane, &bell, job, work)).catch_unwind().await;
         drop(in_progress);
@@ -410,21 +433,22 @@ fn start(engine: &Shared, running: &SharedRunning, job: Job, work: Work) {
     });
 }
 
-async fn attend(place: &Place, lane: &Lane, bell: &Notify, job: Job, work: Work) {
+async fn attend(place: &Place, lane: &Lane, bell: &Notify, job: Box<Job>, work: Work) {
     let steady_for = |time| {
         let (now, uptime) = place.engine.ports.clock.both();
         lock(&place.running).watch.is_steady_for(time, now, uptime)
     };
     match work {
-        Work::Deliver => {
-            deliver::deliver(&place.engine, lane, bell, job, steady_for).await;
-            if let Ok(job) = place.engine.job(place.job).await {
+        Work::Deliver { early } => {
+            deliver::deliver(&place.engine, (lane, bell), job, early, steady_for).await;
+            let was_late = lock(&place.running).is_last_late(place.job);
+            if was_late && let Ok(job) = Box::pin(place.engine.job(place.job)).await {
                 lock(&place.running).has_ended(&job);
             }
         }
         Work::LookUp => {
             let _one_at_a_time = lane.making.lock().await;
-            look_up::look_up(&place.engine, job, steady_for).await;
+            Box::pin(look_up::look_up(&place.engine, *job, steady_for)).await;
         }
     }
 }
@@ -494,6 +518,14 @@ mod tests {
 
     fn at(second: i64) -> Timestamp {
         Timestamp::from_second(second).unwrap()
+    }
+
+    #[test]
+    fn a_waiting_delivery_takes_little_memory() {
+        fn size<F>(_: impl Fn(&'static Place, &'static Lane, &'static Notify, Box<Job>, Work) -> F) -> usize {
+            size_of::<F>()
+        }
+        assert!(size(attend) <= 2_048, "{} bytes", size(attend));
     }
 
     #[test]

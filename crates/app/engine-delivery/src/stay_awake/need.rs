@@ -16,6 +16,7 @@ use crate::publisher::remote_scheduling::Locks;
 
 /// A delivery that has begun and is stuck, for example offline, stops counting this long after its grace period.
 const STUCK_S: i64 = 3 * HOUR_S;
+const JOBS_FIRST: u64 = 10;
 const JOBS_MAX: u64 = 1_000;
 
 /// Whether this process is sending, or must send within `hours`, in any workspace.
@@ -47,8 +48,16 @@ async fn has_work(engine: &Engine, hours: u16) -> Result<bool, ApiError> {
         return Ok(false);
     }
     let now = engine.now();
-    let jobs = engine.store.jobs_to_look_at(Some(&accounts), plus(now, i64::from(hours) * HOUR_S), JOBS_MAX).await;
-    Ok(jobs.map_err(storage)?.iter().any(|job| counts(job, can_start, now)))
+    // the first few nearly always decide
+    for limit in [JOBS_FIRST, JOBS_MAX] {
+        let jobs = engine.store.jobs_to_look_at(Some(&accounts), plus(now, i64::from(hours) * HOUR_S), limit).await;
+        let jobs = jobs.map_err(storage)?;
+        let is_needed = jobs.iter().any(|job| counts(job, can_start, now));
+        if is_needed || (jobs.len() as u64) < limit {
+            return Ok(is_needed);
+        }
+    }
+    Ok(false)
 }
 
 /// Whether an open job still depends on this computer.
