@@ -2,6 +2,7 @@
 
 use std::process::Command;
 use std::sync::Arc;
+use std::time::Duration;
 
 use domain::id::{OrganisationId, PersonId};
 use domain::team::{Personas, Role};
@@ -40,6 +41,8 @@ pub struct Deployment {
     pub replicas: Vec<Replica>,
     pub organisations: Vec<Organisation>,
     pub folder: TempDir,
+    /// The id of PostgreSQL's main process.
+    postmaster: Option<String>,
 }
 
 impl Deployment {
@@ -71,13 +74,36 @@ impl Deployment {
             });
             Replica { port, process }
         };
-        Self { replicas: ports.iter().map(start).collect(), organisations, folder }
+        let postmaster = cluster.zip(database.as_ref()).map(|(cluster, database)| postmaster(cluster, &database.owner));
+        Self { replicas: ports.iter().map(start).collect(), organisations, folder, postmaster }
+    }
+
+    /// What the replicas together, and PostgreSQL, have used so far.
+    pub fn processor_times(&self) -> [Duration; 2] {
+        let replicas = self.replicas.iter().map(|replica| replica.process.processor_time()).sum();
+        [replicas, self.postmaster.as_deref().map(processor_time_with_children).unwrap_or_default()]
     }
 
     /// Successive numbers take turns among the replicas.
     pub fn port(&self, number: usize) -> u16 {
         self.replicas[number % self.replicas.len()].port
     }
+}
+
+fn postmaster(cluster: &Cluster, address: &str) -> String {
+    let output = cluster.program("psql").args(["-XAtc", "SELECT pg_read_file('postmaster.pid')", address]).output();
+    String::from_utf8_lossy(&output.unwrap().stdout).lines().next().expect("a process id").to_owned()
+}
+
+fn processor_time_with_children(id: &str) -> Duration {
+    let ticks = |entry: std::fs::DirEntry| {
+        let stat = std::fs::read_to_string(entry.path().join("stat")).ok()?;
+        let fields: Vec<_> = stat.rsplit(')').next()?.split_whitespace().collect();
+        // user and system time, then those of its ended children, in hundredths of a second
+        let times = fields.get(11..15).filter(|_| entry.file_name() == id || fields[1] == id)?;
+        Some(times.iter().map(|ticks| ticks.parse::<u64>().unwrap()).sum::<u64>())
+    };
+    Duration::from_millis(10 * std::fs::read_dir("/proc").unwrap().flatten().filter_map(ticks).sum::<u64>())
 }
 
 async fn seed(config: Config, members: &[usize]) -> Vec<Organisation> {

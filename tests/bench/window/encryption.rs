@@ -29,13 +29,19 @@ pub fn measure(program: &Path, sendoff: &Path, folder: &Path) -> Result<()> {
             window.kill();
         }
     }
-    let mut measured = BTreeMap::<String, BTreeMap<usize, Vec<f64>>>::new();
-    let mut add = |name: &str, side: usize, times: &[f64]| {
-        measured.entry(name.to_owned()).or_default().entry(side).or_default().extend(times);
+    // by name and round, the times of both sides
+    let mut measured = BTreeMap::<String, BTreeMap<String, [Vec<f64>; 2]>>::new();
+    let mut add = |name: &str, round: &str, side: usize, times: &[f64]| {
+        let sides = measured.entry(name.to_owned()).or_default().entry(round.to_owned()).or_default();
+        if let Some(all) = sides.get_mut(side) {
+            all.extend(times);
+        }
     };
-    for (side, (_, starts)) in profiles.iter_mut().enumerate() {
+    for (side, (_, starts)) in profiles.iter().enumerate() {
         // the first start fills the system's caches
-        add("start to the first screen", side, &starts.split_off(1));
+        for (round, time) in starts.iter().enumerate().skip(1) {
+            add("start to the first screen", &round.to_string(), side, &[*time]);
+        }
     }
     // in turns, because the machine's speed drifts
     for words in WORDS.chunks(4) {
@@ -43,8 +49,11 @@ pub fn measure(program: &Path, sendoff: &Path, folder: &Path) -> Result<()> {
             let window = Window::open(program, profile, &[]);
             wait(&window, OURS_READY);
             std::thread::sleep(AT_REST);
-            for (name, times) in page::growth(&window, words, &with_history(&window)) {
-                add(&name, side, &times.0);
+            let post = with_history(&window);
+            for word in words {
+                for (name, times) in page::growth(&window, &[*word], &post) {
+                    add(&name, word, side, &times.0);
+                }
             }
             machine::end(program)?;
             window.kill();
@@ -57,12 +66,14 @@ pub fn measure(program: &Path, sendoff: &Path, folder: &Path) -> Result<()> {
         "encrypted",
         "target"
     );
-    for (name, sides) in measured {
-        let values: Vec<f64> = sides.into_values().map(|times| Times::new(times).p50()).collect();
-        if let [plain, encrypted] = values.as_slice() {
-            row(&name, &values, "");
-            row("  ratio", &[encrypted / plain], "<= 1.15");
-        }
+    // Words differ much in what they find and draw, so each round is compared with the same round of the other side.
+    for (name, rounds) in measured {
+        let whole = rounds.into_values().filter(|sides| sides.iter().all(|times| !times.is_empty()));
+        let means: Vec<[f64; 2]> =
+            whole.map(|sides| sides.map(|times| times.iter().sum::<f64>() / times.len() as f64)).collect();
+        let median = |figure: fn(&[f64; 2]) -> f64| Times::new(means.iter().map(figure).collect()).p50();
+        row(&name, &[median(|[plain, _]| *plain), median(|[_, encrypted]| *encrypted)], "");
+        row("  ratio, median of the rounds", &[median(|[plain, encrypted]| encrypted / plain)], "<= 1.15");
     }
     Ok(())
 }

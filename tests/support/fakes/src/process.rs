@@ -141,6 +141,14 @@ impl Process {
         self.status_kb("VmRSS:")
     }
 
+    /// The part of its resident memory that the system can't drop and read again from a file.
+    ///
+    /// # Panics
+    /// It has ended.
+    pub fn anonymous_memory_kb(&self) -> u64 {
+        self.status_kb("RssAnon:")
+    }
+
     fn status_kb(&self, field: &str) -> u64 {
         let status = fs::read_to_string(format!("/proc/{}/status", self.child.id())).expect("it runs");
         let value = status.lines().find_map(|line| line.strip_prefix(field)).expect(field);
