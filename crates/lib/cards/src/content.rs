@@ -8,6 +8,7 @@ use crate::{Field, FieldKind, Fields, Template, Variation};
 pub const CHARACTERS_MAX: usize = 2_500;
 /// The longest emoji has ten. More are accents piled up to reach into other lines.
 const GRAPHEME_CHARACTERS_MAX: usize = 12;
+const SOFT_HYPHEN: char = '\u{AD}';
 
 /// The filled fields, in reading order.
 pub struct Content<'a>(pub Vec<Value<'a>>);
@@ -50,10 +51,13 @@ impl<'a> Content<'a> {
 
     /// Most of its words are written from right to left.
     pub fn is_right_to_left(&self) -> bool {
-        let text = self.all_text();
-        let words = || text.split(' ').filter(|word| word.contains(char::is_alphabetic));
-        words().filter(|word| shaping::is_right_to_left(word)).count() * 2 > words().count()
+        is_mostly_right_to_left(&self.all_text())
     }
+}
+
+pub fn is_mostly_right_to_left(text: &str) -> bool {
+    let words = || text.split(' ').filter(|word| word.contains(char::is_alphabetic));
+    words().filter(|word| shaping::is_right_to_left(word)).count() * 2 > words().count()
 }
 
 /// A card's text in reading order, for alt text and the fact check: one string for each filled field or item of a list.
@@ -62,7 +66,8 @@ pub fn words(template: &Template, variation: &Variation, fields: &Fields) -> Vec
         FieldKind::List => value.paragraphs,
         FieldKind::Line | FieldKind::Text => vec![value.paragraphs.join("\n")],
     };
-    Content::new(template, variation, fields).0.into_iter().flat_map(strings).collect()
+    let strings = Content::new(template, variation, fields).0.into_iter().flat_map(strings);
+    strings.map(|text| text.replace(SOFT_HYPHEN, "")).collect()
 }
 
 pub fn is_line_break(c: char) -> bool {
@@ -71,10 +76,11 @@ pub fn is_line_break(c: char) -> bool {
 
 /// One line with single spaces. Direction overrides go, since they would show other words than the fact check reads.
 pub fn clean(text: &str) -> String {
-    let is_dropped = |c: &char| matches!(c, '\u{AD}' | '\u{FEFF}' | '\u{FFFC}' | '\u{202D}' | '\u{202E}');
+    let is_dropped = |c: &char| matches!(c, '\u{FEFF}' | '\u{FFFC}' | '\u{202D}' | '\u{202E}');
     let characters = text.graphemes(true).flat_map(|grapheme| grapheme.chars().take(GRAPHEME_CHARACTERS_MAX));
     let text: String = characters.filter(|c| !is_dropped(c)).map(unstyled).collect();
     let words = text.split(|c: char| c == ' ' || c.is_control() || is_line_break(c));
+    let words = words.map(|word| word.trim_matches(SOFT_HYPHEN));
     words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ").trim().to_owned()
 }
 

@@ -257,6 +257,12 @@ impl Fonts {
         font
     }
 
+    /// Whether any font draws this grapheme.
+    pub fn has(&mut self, grapheme: &str, wanted: FontId) -> bool {
+        self.pick(grapheme, wanted);
+        !self.missing.contains(grapheme)
+    }
+
     fn choose(&mut self, grapheme: &str, wanted: FontId) -> Option<FontId> {
         let (is_emoji, weight) = (is_emoji(grapheme), self.fonts.get(wanted)?.weight);
         let has = |font: &Font| font.source.read(|face| covers(face, grapheme)) == Some(true);
@@ -333,8 +339,8 @@ fn unusual(face: &FaceInfo, weight: u16) -> (bool, bool, u16) {
 }
 
 fn covers(face: &Face<'_>, grapheme: &str) -> bool {
-    // joiners, direction marks, variation selectors and tags need no glyph
-    let is_invisible = |c: char| matches!(c, '\u{200B}'..='\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2060}'..='\u{2069}' | '\u{FE00}'..='\u{FE0F}' | '\u{E0000}'..='\u{E01EF}');
+    // soft hyphens, joiners, direction marks, variation selectors and tags need no glyph
+    let is_invisible = |c: char| matches!(c, '\u{AD}' | '\u{200B}'..='\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2060}'..='\u{2069}' | '\u{FE00}'..='\u{FE0F}' | '\u{E0000}'..='\u{E01EF}');
     grapheme.chars().all(|c| is_invisible(c) || face.glyph_index(c).is_some())
 }
 

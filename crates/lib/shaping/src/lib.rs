@@ -1,7 +1,9 @@
 //! Finds fonts, shapes text and breaks it into lines, in any script and direction. Reports and cards draw the result.
 
 mod area;
+mod breaks;
 mod fonts;
+mod numbers;
 mod paragraph;
 mod system;
 mod text;

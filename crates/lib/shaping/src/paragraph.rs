@@ -2,16 +2,17 @@
 
 use std::ops::Range;
 
-use unicode_script::{Script, UnicodeScript};
 use unicode_segmentation::UnicodeSegmentation;
 
+use crate::breaks::word_ends;
 use crate::fonts::Fonts;
 use crate::text::{Line, Run, Setting, Style, runs};
 
 /// A line of text needs no more characters than this, whatever its width.
 const LINE_CHARACTERS_MAX: usize = 400;
-/// A Japanese phrase that is longer may be broken anywhere.
-const PHRASE_CHARACTERS_MAX: usize = 10;
+const SOFT_HYPHEN: char = '\u{AD}';
+/// The characters of the shortest word that is broken at its soft hyphens.
+const HYPHENATED_MIN: usize = 12;
 /// Lets a text fit the width that was measured for it, despite rounding.
 const TOLERANCE: f32 = 0.001;
 
@@ -25,6 +26,7 @@ pub struct Paragraph {
     /// Where a line may end.
     words: Vec<usize>,
     graphemes: Vec<usize>,
+    hyphen_width: f32,
     has_other_script: bool,
 }
 
@@ -32,13 +34,16 @@ impl Paragraph {
     /// Line breaks in the text count as spaces.
     pub fn new(fonts: &mut Fonts, text: &str, setting: Setting) -> Self {
         let words = text.split(|c: char| c.is_control() || matches!(c, ' ' | '\u{2028}' | '\u{2029}'));
-        let text = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
+        let text = words.map(with_useful_hyphens).filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
+        let hyphen = if text.contains(SOFT_HYPHEN) { runs(fonts, "-", setting) } else { Vec::new() };
         let runs = runs(fonts, &text, setting);
+        let graphemes: Vec<_> = text.grapheme_indices(true).map(|(at, grapheme)| at + grapheme.len()).collect();
         Self {
             setting,
             left_of: positions(&runs, text.len()),
-            words: word_ends(&text),
-            graphemes: text.grapheme_indices(true).map(|(at, grapheme)| at + grapheme.len()).collect(),
+            words: word_ends(&text, &graphemes),
+            graphemes,
+            hyphen_width: hyphen.iter().map(Run::advance).sum(),
             has_other_script: runs
                 .iter()
                 .any(|run| fonts.is_other_script(run.font) && run.text.contains(char::is_alphabetic)),
@@ -57,7 +62,18 @@ impl Paragraph {
 
     pub fn width(&self, line: Range<usize>) -> f32 {
         let x = |at: usize| self.left_of.get(at).copied().unwrap_or_default();
-        x(line.start + self.text(line.clone()).len()) - x(line.start)
+        let text = self.text(line.clone());
+        x(line.start + text.len()) - x(line.start) + if text.ends_with(SOFT_HYPHEN) { self.hyphen_width } else { 0.0 }
+    }
+
+    /// A line's text as it is shown: a soft hyphen appears only at its end.
+    pub fn printed(line: &str) -> String {
+        line.replace(SOFT_HYPHEN, "") + if line.ends_with(SOFT_HYPHEN) { "-" } else { "" }
+    }
+
+    /// Where a line may end, in order. The last is the text's end.
+    pub fn word_ends(&self) -> &[usize] {
+        &self.words
     }
 
     /// The narrowest width at which no word is broken.
@@ -88,7 +104,8 @@ impl Paragraph {
         self.lines(wide)
     }
 
-    fn line_end(&self, start: usize, width: f32) -> usize {
+    /// Where the line that begins at `start` is full.
+    pub fn line_end(&self, start: usize, width: f32) -> usize {
         let after = |ends: &[usize]| ends.partition_point(|end| *end <= start);
         let last_fitting = |ends: &[usize]| {
             let ends = ends.iter().copied().skip(after(ends));
@@ -100,7 +117,7 @@ impl Paragraph {
 
     /// The glyphs of one of its lines, from left to right.
     pub fn shape(&self, fonts: &mut Fonts, line: &str) -> Vec<Run> {
-        runs(fonts, line, self.setting)
+        runs(fonts, &Self::printed(line), self.setting)
     }
 
     /// The line that begins at `start`, ended with an ellipsis.
@@ -146,25 +163,8 @@ fn positions(runs: &[Run], length: usize) -> Vec<f32> {
     positions
 }
 
-/// Unicode's break opportunities, without those that part a number from its unit, a Korean word or a Japanese phrase.
-fn word_ends(text: &str) -> Vec<usize> {
-    let is_hiragana = |c: char| c.script() == Script::Hiragana;
-    let is_japanese = text.contains(is_hiragana);
-    let mut ends: Vec<usize> = Vec::new();
-    for (at, _) in unicode_linebreak::linebreaks(text) {
-        let word = text.get(ends.last().copied().unwrap_or(0)..at).unwrap_or_default();
-        let is_joined = match (word.chars().last(), text.get(at..).and_then(|rest| rest.chars().next())) {
-            (Some(' '), Some('€' | '%' | '£' | '$')) => word.trim_end().ends_with(|c: char| c.is_ascii_digit()),
-            (Some(last), Some(next)) if last.is_alphanumeric() && word.chars().count() < PHRASE_CHARACTERS_MAX => {
-                // a phrase is a word with the hiragana that follow it
-                let in_phrase = is_japanese && (is_hiragana(next) || !is_hiragana(last));
-                in_phrase || next.script() == Script::Hangul
-            }
-            _ => false,
-        };
-        if !is_joined {
-            ends.push(at);
-        }
-    }
-    ends
+/// Web pages mark every syllable, but only a long word is worth breaking.
+fn with_useful_hyphens(word: &str) -> String {
+    let plain = word.replace(SOFT_HYPHEN, "");
+    if plain.chars().count() < HYPHENATED_MIN { plain } else { word.trim_matches(SOFT_HYPHEN).to_owned() }
 }

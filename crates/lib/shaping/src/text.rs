@@ -90,7 +90,8 @@ pub(crate) fn runs(fonts: &mut Fonts, text: &str, setting: Setting) -> Vec<Run> 
     let mut runs = Vec::new();
     if !text.is_empty() {
         let level = if setting.is_right_to_left { Level::rtl() } else { Level::ltr() };
-        let bidi = ParagraphBidiInfo::new(text, Some(level));
+        let joined = crate::numbers::joined(text);
+        let bidi = ParagraphBidiInfo::new(&joined, Some(level));
         let (levels, ranges) = bidi.visual_runs(0..text.len());
         for range in ranges {
             let is_rtl = levels.get(range.start).is_some_and(|level| level.is_rtl());

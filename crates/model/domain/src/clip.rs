@@ -130,7 +130,7 @@ impl Shape {
     }
 }
 
-/// Where burned-in subtitles go, in thousandths of the picture.
+/// Where the deprecated `video::ass` puts subtitles, in thousandths of the picture.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Layout {
     /// Of the width.
@@ -181,23 +181,51 @@ pub fn captions(sentence: &Sentence, columns: usize) -> Vec<Sentence> {
     timed.collect()
 }
 
-/// Breaks at spaces, and between characters in a word that is longer than a line, as Chinese and Japanese sentences are.
+/// Breaks at spaces, and within a word that is longer than a line if its script has no spaces.
 fn wrap(text: &str, columns: usize) -> Vec<String> {
     let mut lines = Vec::<String>::new();
-    for word in text.split(' ').filter(|word| !word.is_empty()) {
-        let pieces = if width(word) > columns { word.graphemes(true).collect() } else { vec![word] };
+    for word in words(text) {
+        let pieces = if width(&word) > columns { syllables(&word) } else { vec![word] };
         for (index, piece) in pieces.into_iter().enumerate() {
             let space = if index == 0 { " " } else { "" };
             let is_closing = piece.starts_with(['、', '。', '，', '！', '？', '」']);
             match lines.last_mut() {
-                Some(line) if is_closing || width(line) + space.len() + width(piece) <= columns => {
-                    line.extend([space, piece]);
+                Some(line) if is_closing || width(line) + space.len() + width(&piece) <= columns => {
+                    line.extend([space, piece.as_str()]);
                 }
-                _ => lines.push(piece.to_owned()),
+                _ => lines.push(piece),
             }
         }
     }
     lines
+}
+
+/// Each with the punctuation that French sets off by a space.
+fn words(text: &str) -> Vec<String> {
+    let mut words = Vec::<String>::new();
+    for word in text.split(' ').filter(|word| !word.is_empty()) {
+        let is_mark = word.starts_with(['?', '!', ':', ';', '»', '%', '€']) && !word.contains(char::is_alphanumeric);
+        match words.last_mut() {
+            Some(last) if is_mark || last == "«" => last.extend([" ", word]),
+            _ => words.push(word.to_owned()),
+        }
+    }
+    words
+}
+
+/// Splits around East Asian characters, and where a Thai or Lao vowel shows that a syllable begins.
+fn syllables(word: &str) -> Vec<String> {
+    let is_wide = |c: char| c >= '\u{2e80}';
+    let is_leading_vowel = |c: char| matches!(c, 'เ'..='ไ' | 'ເ'..='ໄ');
+    let mut pieces = Vec::<String>::new();
+    for grapheme in word.graphemes(true) {
+        let begins = grapheme.starts_with(is_wide) || grapheme.starts_with(is_leading_vowel);
+        match pieces.last_mut() {
+            Some(last) if !begins && !last.ends_with(is_wide) => last.push_str(grapheme),
+            _ => pieces.push(grapheme.to_owned()),
+        }
+    }
+    pieces
 }
 
 /// East Asian characters and emoji take two columns.

@@ -42,6 +42,10 @@ fn a_long_sentence_becomes_even_captions_of_two_lines() {
     assert_eq!(texts("Come by and taste it."), ["Come by and taste it."]);
     assert_eq!(texts("We roast it in small batches."), ["We roast it in\nsmall batches."]);
     assert_eq!(texts("今日は新しいパンを焼いています。"), ["今日は新しいパン\nを焼いています。"]);
+    assert_eq!(texts("Die Umsatzsteuervoranmeldung"), ["Die\nUmsatzsteuervoranmeldung"]);
+    assert_eq!(texts("Vous en voulez ? Goûtez-le donc"), ["Vous en voulez ?\nGoûtez-le donc"]);
+    assert_eq!(texts("Il nous dit « bonjour Marie »"), ["Il nous dit\n« bonjour Marie »"]);
+    assert_eq!(texts("ร้านกาแฟของเราเปิดให้บริการทุกวัน"), ["ร้านกาแฟของเราเปิด\nให้บริการทุกวัน"]);
 }
 
 proptest! {
