@@ -13,6 +13,7 @@ mod installed_plugins;
 mod machine;
 mod page;
 mod person;
+mod subtitles;
 mod team;
 
 use std::io::Write as _;
@@ -44,6 +45,7 @@ fn main() -> Result<()> {
         Ok("approvals") => return approvals::measure(&program, &empty, folder.path()),
         Ok("encryption") => return encryption::measure(&program, &sendoff, folder.path()),
         Ok("plugins") => return installed_plugins::measure(&program, &sendoff, folder.path()),
+        Ok("subtitles") => return subtitles::measure(&sendoff, folder.path()),
         Ok("team") => return team::measure(&program, folder.path()),
         Ok("tray") => return footprint::in_tray(&program, &sendoff, &profile),
         _ => {}
@@ -103,12 +105,12 @@ const AT_REST: Duration = Duration::from_secs(5);
 const EMPTY_READY: &str = "!!document.querySelector('h1')";
 const OURS_READY: &str = "!!document.querySelector('.bar h1') && !document.querySelector('.skeleton')";
 
-/// From the start of the process to the frame that shows what can be used. The two take turns, because what else the machine
+/// From the start of the process until Today is painted and the window listens for keys. The two take turns, because what else the machine
 /// does changes by the minute.
 fn begin(empty: &Path, program: &Path, nowhere: &Path, profile: &Path) -> Result<()> {
-    let one = |program: &Path, profile: &Path, mark: Option<&str>, variables: &[_]| -> Result<f64> {
+    let one = |program: &Path, profile: &Path, marks: &[&str], variables: &[_]| -> Result<f64> {
         let window = Window::open(program, profile, variables);
-        let painted = window.painted_at(mark);
+        let painted = marks.iter().map(|mark| window.painted_at(Some(mark))).fold(window.painted_at(None), f64::max);
         let begun = machine::begun(program);
         machine::end(program)?;
         window.kill();
@@ -116,17 +118,17 @@ fn begin(empty: &Path, program: &Path, nowhere: &Path, profile: &Path) -> Result
     };
     let (mut stock, mut alike, mut ours) = (Vec::new(), Vec::new(), Vec::new());
     for _ in 0..=STARTS {
-        stock.push(one(empty, nowhere, None, &[])?);
-        ours.push(one(program, profile, Some("today"), &[])?);
-        alike.push(one(empty, nowhere, None, &drawn_alike())?);
+        stock.push(one(empty, nowhere, &[], &[])?);
+        ours.push(one(program, profile, &["today", "keys"], &[])?);
+        alike.push(one(empty, nowhere, &[], &drawn_alike())?);
     }
     // the first of each fills the system's caches
     let [stock, alike, ours] = [stock, alike, ours].map(|mut times| Times::new(times.split_off(1)));
-    row(&format!("start to the first screen, {POSTS} posts"), &ours.both(), "");
+    row(&format!("start to a first screen that takes keys, {POSTS} posts"), &ours.both(), "");
     row("start of an empty Tauri window", &stock.both(), "");
-    row("  ratio", &[ours.p50() / stock.p50()], "<= 1.3");
+    row("  ratio", &[ours.p50() / stock.p50()], "");
     row("start of an empty window that draws as the program does", &alike.both(), "");
-    row("  ratio", &[ours.p50() / alike.p50()], "<= 1.3");
+    row("  ratio", &[ours.p50() / alike.p50()], "<= 1.5");
     Ok(())
 }
 

@@ -7,6 +7,7 @@ use domain::document::subtitles::Sentence;
 use domain::media::Size;
 
 /// Bold white text with a black outline, for a picture of this size.
+#[deprecated(note = "draw subtitles with `cards::subtitles`, and pass them as an `overlay::Overlay`")]
 pub fn script(sentences: &[Sentence], size: Size) -> String {
     let (Size { width, height }, layout) = (size, Layout::of(size));
     let part = |whole: u32, thousandths: u32| u64::from(whole) * u64::from(thousandths) / 1_000;

@@ -9,10 +9,11 @@ mod elements;
 pub mod graph;
 mod matroska;
 mod mp4;
+pub mod overlay;
 pub mod speech;
 
 use contract::BadFile;
-use domain::media::MediaType;
+use domain::media::{MediaType, Size};
 use domain::video::Video;
 
 pub use self::disk::{Disk, PIECE, Source};
@@ -55,4 +56,15 @@ pub fn look(disk: &mut Disk<'_>, keep_metadata: bool) -> Result<Found, Error> {
         return mp4::look(disk, keep_metadata);
     }
     Err(BadFile::Video.into())
+}
+
+/// The size at which a picture is shown whose pixels are `wide` to `high`. A ratio that no camera has is ignored.
+pub fn in_square_pixels(stored: Size, (wide, high): (u32, u32)) -> Size {
+    let (wide, high) = (u64::from(wide), u64::from(high));
+    // scaling to even sides leaves ratios such as 1280:1281
+    if wide.abs_diff(high) * 200 <= high || wide > high * 4 || high > wide * 4 {
+        return stored;
+    }
+    let width = (u64::from(stored.width) * wide / high).next_multiple_of(2);
+    Size::new(u32::try_from(width).unwrap_or(stored.width).max(2), stored.height)
 }

@@ -3,14 +3,15 @@
 use domain::clip::Shape;
 use domain::document::subtitles::Sentence;
 use domain::id::MediaId;
-use domain::media::Media;
+use domain::media::{Media, Size};
 use serde::{Deserialize, Serialize};
 
+use crate::image_cards::CardWarning;
 use crate::models::CatalogueModel;
 use crate::{ApiError, BadInput, Code};
 
 /// Adds an edited copy of a video to the library, as MP4. The copy gets the subtitles that it keeps, at their new times.
-/// Follow it with `encode_progress`, and stop it with `cancel_encode`. Needs ffmpeg.
+/// Follow it with `encode_progress`, and stop it with `cancel_encode`. The reply's `warnings` say what differs. Needs ffmpeg.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EditVideo {
@@ -73,6 +74,41 @@ pub struct SubtitlesView {
     pub sentences: Vec<Sentence>,
     /// The picture already shows them.
     pub burned_in: bool,
+}
+
+/// Draws a few sentences as `edit_video` burns them in, and stores nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PreviewSubtitles {
+    pub media: MediaId,
+    #[serde(default)]
+    pub shape: Option<Shape>,
+    /// Up to 12. Without any, it only checks the fonts for the video's stored subtitles.
+    #[serde(default)]
+    pub sentences: Vec<Sentence>,
+}
+
+impl PreviewSubtitles {
+    pub const SENTENCES_MAX: usize = 12;
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SubtitlesPreview {
+    /// Of the video's frame, at the pictures' scale.
+    pub size: Size,
+    /// Where the pictures go in it: left, top, width and height.
+    pub area: [u32; 4],
+    pub pictures: Vec<SubtitlePicture>,
+    pub warnings: Vec<CardWarning>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SubtitlePicture {
+    pub start_ms: u32,
+    pub end_ms: u32,
+    pub lines: Vec<String>,
+    /// A `data:` URL.
+    pub image: String,
 }
 
 /// Replaces a video's subtitles. Sentences without text are dropped.

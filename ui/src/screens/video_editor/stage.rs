@@ -8,8 +8,8 @@ use std::rc::Rc;
 use contract::Code;
 use contract::attachments::GetVideoFrame;
 use contract::playback::GetVideoPreview;
-use contract::video_editor::VideoProblem;
-use domain::clip::{Clip, Layout, Shape, Span, captions};
+use contract::video_editor::{PreviewSubtitles, VideoProblem};
+use domain::clip::{Clip, Shape, Span};
 use domain::document::subtitles::Sentence;
 use domain::media::{Media, Rect, Size};
 use gloo_timers::callback::Interval;
@@ -17,6 +17,7 @@ use ui_state::screens::video_editor::playable;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
+use super::caption::Caption;
 use super::filtered;
 use super::timeline::Timeline;
 use crate::backend::{use_action, use_query_if};
@@ -70,6 +71,7 @@ pub fn Stage(props: &Props) -> Html {
     let playable_ms = if is_copy { u32::try_from(GetVideoPreview::DURATION_MAX_MS).unwrap_or(0) } else { u32::MAX };
     let still_at = use_pace(&(*at).min(duration_ms.saturating_sub(1)), STILL_EVERY_MS);
     let still = use_query_if((!*is_playing).then_some(GetVideoFrame { media, at_ms: still_at }));
+    let fonts = use_query_if(props.burn.then(|| PreviewSubtitles { media, shape: None, sentences: Vec::new() }));
 
     let onseek = use_callback((at.setter(), (*playback).clone()), |at_ms: u32, (at, playback)| {
         at.set(at_ms);
@@ -173,10 +175,13 @@ pub fn Stage(props: &Props) -> Html {
     });
     let note = match (loading.error(), &still.error) {
         (Some(error), _) => Some(texts.error(error)),
-        (_, Some(error)) if error.code == Code::ProgramMissing => Some(t.problem(VideoProblem::NoFfmpeg).to_owned()),
+        (_, Some(error)) if error.code == Code::ProgramMissing => Some(match error.detail {
+            Some(_) => texts.error(error),
+            None => t.problem(VideoProblem::NoFfmpeg).to_owned(),
+        }),
         _ if loading.is_busy() => Some(texts.player.loading().to_owned()),
         _ if at.saturating_add(STILL_EVERY_MS) >= playable_ms => Some(texts.player.reduced(playable_ms / 1_000)),
-        _ => None,
+        _ => fonts.data.as_ref().and_then(|fonts| fonts.warnings.first()).map(|one| texts.cards.warning(one, &[])),
     };
     let (icon, label) = if *is_playing { (Icon::Hold, t.pause()) } else { (Icon::Play, texts.player.play()) };
     html! {
@@ -186,7 +191,7 @@ pub fn Stage(props: &Props) -> Html {
                 if let Some(still) = &still.data { <img src={still.data_url.clone()} alt={props.media.alt.clone()} /> }
                 <svg viewBox={format!("0 0 {} {}", size.width, size.height)} aria-hidden="true" focusable="false">
                     if props.shape.is_some() { { shade(size, frame) } }
-                    if props.burn { { subtitle(&props.shown.1, *at, frame) } }
+                    if props.burn { <Caption {media} shown={props.shown.clone()} shape={props.shape} {frame} at_ms={*at} /> }
                 </svg>
                 if props.shape.is_some() {
                     <div id="video-frame" role="slider" tabindex="0" aria-label={t.frame()} aria-valuemin="0" aria-valuemax="100" aria-valuenow={position.to_string()}
@@ -210,23 +215,4 @@ fn shade(of: Size, Rect { left, top, size }: Rect) -> Html {
             <path class="video-outline" d={inner} />
         </>
     }
-}
-
-/// Where and how ffmpeg will draw it, apart from the font.
-fn subtitle(sentences: &[Sentence], at_ms: u32, frame: Rect) -> Html {
-    let (layout, Size { width, height }) = (Layout::of(frame.size), frame.size);
-    let is_shown = |sentence: &Sentence| (sentence.start_ms..sentence.end_ms).contains(&at_ms);
-    let parts =
-        sentences.iter().filter(|sentence| is_shown(sentence)).flat_map(|sentence| captions(sentence, layout.columns));
-    let Some(caption) = parts.into_iter().find(is_shown) else { return Html::default() };
-    // libass's font size is the height of a line
-    let line = f64::from(width) * f64::from(layout.font_size) / 1_000.0;
-    let bottom = f64::from(frame.top) + f64::from(height) * (1.0 - f64::from(layout.bottom) / 1_000.0) - line * 0.2;
-    let lines = (0..).zip(caption.text.lines().rev()).map(|(index, text): (u32, &str)| {
-        html! {
-            <text class="video-caption" x={(frame.left + width / 2).to_string()} y={(bottom - line * f64::from(index)).to_string()}
-                font-size={(line * 0.87).to_string()} stroke-width={(line / 7.0).to_string()}>{ text }</text>
-        }
-    });
-    html! { <>{ for lines }</> }
 }

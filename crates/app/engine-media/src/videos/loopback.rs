@@ -1,5 +1,5 @@
 //! Lets ffmpeg read an encrypted video without a plain copy. It has to seek, so a pipe won't do: the video is served over HTTP
-//! on the loopback interface for as long as ffmpeg runs.
+//! on the loopback interface for as long as ffmpeg runs. Pictures of subtitles go the same way.
 //!
 //! Other users can see a command line but not an environment, so ffmpeg gets the password as that of its `http_proxy`.
 
@@ -8,7 +8,7 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::path::PathBuf;
 use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use base64::Engine as _;
@@ -19,13 +19,15 @@ use sha2::{Digest, Sha256};
 const REQUEST_MAX: u64 = 8 * 1024;
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 const CONNECTIONS_MAX: usize = 32;
-const SUBTITLES: &str = "/subtitles.ass";
+const STREAM: &str = "/stream";
+
+/// Bytes that are made while ffmpeg reads them. No piece is empty.
+type Stream = Box<dyn Iterator<Item = Vec<u8>> + Send>;
 
 struct Video {
-    files: Files,
-    path: PathBuf,
+    file: Option<(Files, PathBuf)>,
     login: String,
-    subtitles: OnceLock<String>,
+    stream: Mutex<Option<Stream>>,
     closed: AtomicBool,
 }
 
@@ -37,9 +39,17 @@ pub(super) struct Server {
 
 impl Server {
     pub fn start(files: Files, path: PathBuf) -> io::Result<Self> {
+        Self::listen(Some((files, path)))
+    }
+
+    pub fn without_video() -> io::Result<Self> {
+        Self::listen(None)
+    }
+
+    fn listen(file: Option<(Files, PathBuf)>) -> io::Result<Self> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
         let login = format!("ffmpeg:{}", URL_SAFE_NO_PAD.encode(Key::generate()?.as_bytes()));
-        let video = Arc::new(Video { files, path, login, subtitles: OnceLock::new(), closed: AtomicBool::new(false) });
+        let video = Arc::new(Video { file, login, stream: Mutex::default(), closed: AtomicBool::new(false) });
         let server = Self { video: Arc::clone(&video), address: listener.local_addr()? };
         std::thread::Builder::new().spawn(move || {
             for connection in listener.incoming().take_while(|_| !video.closed.load(Ordering::SeqCst)).flatten() {
@@ -55,19 +65,22 @@ impl Server {
 
     /// Makes the video ffmpeg's input.
     pub fn feed(&self, command: &mut Command) {
-        let url = self.url(command, "/video");
-        command.args(["-protocol_whitelist", "http,tcp", "-i", &url]);
+        self.add_input(command, "/video");
     }
 
-    /// Also serves an ASS script, and returns its URL.
-    pub fn offer_subtitles(&self, command: &mut Command, script: String) -> String {
-        self.video.subtitles.get_or_init(|| script);
-        self.url(command, SUBTITLES)
+    /// Makes the stream ffmpeg's next input. It can be read once.
+    pub fn feed_stream(&self, command: &mut Command, stream: Stream) {
+        if let Ok(mut offered) = self.video.stream.lock() {
+            *offered = Some(stream);
+        }
+        // without it, ffmpeg 9 reports the end of the chunks as a read error
+        command.args(["-multiple_requests", "1"]);
+        self.add_input(command, STREAM);
     }
 
-    fn url(&self, command: &mut Command, path: &str) -> String {
+    fn add_input(&self, command: &mut Command, path: &str) {
         command.env("http_proxy", format!("http://{}@{}", self.video.login, self.address)).env_remove("no_proxy");
-        format!("http://{}{path}", self.address)
+        command.args(["-protocol_whitelist", "http,tcp", "-i", &format!("http://{}{path}", self.address)]);
     }
 }
 
@@ -95,12 +108,12 @@ impl Video {
         if header("Proxy-Authorization: Basic ").map(Sha256::digest) != Some(expected) {
             return respond("407 Proxy Authentication Required", "Proxy-Authenticate: Basic realm=\"video\"", 0);
         }
-        if let Some(script) = self.subtitles.get().filter(|_| header("GET ").is_some_and(|url| url.contains(SUBTITLES)))
-        {
-            respond("200 OK", "Content-Type: text/x-ssa", script.len() as u64)?;
-            return connection.write_all(script.as_bytes());
+        if header("GET ").is_some_and(|url| url.contains(STREAM)) {
+            let stream = self.stream.lock().ok().and_then(|mut stream| stream.take());
+            return send_chunks(connection, stream.ok_or(io::ErrorKind::NotFound)?);
         }
-        let mut file = self.files.open(&self.path)?;
+        let (files, path) = self.file.as_ref().ok_or(io::ErrorKind::NotFound)?;
+        let mut file = files.open(path)?;
         let size = file.size()?;
         let (first, last) = header("Range: bytes=").and_then(|range| range.split_once('-')).unwrap_or_default();
         let start: u64 = first.parse().unwrap_or(0);
@@ -112,6 +125,18 @@ impl Video {
         respond("206 Partial Content", &format!("Content-Range: bytes {start}-{}/{size}", end - 1), end - start)?;
         io::copy(&mut file.take(end - start), &mut connection).map(drop)
     }
+}
+
+/// Waits while ffmpeg doesn't read, and fails when it has ended.
+fn send_chunks(mut connection: TcpStream, stream: Stream) -> io::Result<()> {
+    connection.set_nodelay(true)?;
+    connection.write_all(b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\nConnection: close\r\n\r\n")?;
+    for piece in stream.chain([Vec::new()]) {
+        connection.write_all(format!("{:x}\r\n", piece.len()).as_bytes())?;
+        connection.write_all(&piece)?;
+        connection.write_all(b"\r\n")?;
+    }
+    Ok(())
 }
 
 #[cfg(test)]
