@@ -1,16 +1,28 @@
 //! Spell checking on Linux. WebKitGTK has it switched off; the web views of Windows and macOS check by themselves.
 
-use std::time::Duration;
+use webkit2gtk::{
+    UserContentInjectedFrames, UserContentManagerExt as _, UserScript, UserScriptInjectionTime, WebContextExt as _,
+    WebView, WebViewExt as _, glib,
+};
 
-use webkit2gtk::{WebContextExt as _, WebView, WebViewExt as _, glib};
+/// The name of the script's world and of its message.
+const NAME: &str = "spelling";
+const SCRIPT: &str = "addEventListener('focusin', function tell({ target }) {
+  if (!target.spellcheck || !target.matches(':read-write')) return
+  removeEventListener('focusin', tell, true)
+  webkit.messageHandlers.spelling.postMessage('')
+}, true)";
 
-/// Dictionaries are loaded on the main thread, so the first screen goes first.
-const DELAY: Duration = Duration::from_secs(1);
-
-/// Checks against every installed dictionary for the system's languages and the interface's.
+/// Checks against every installed dictionary for the system's languages and the interface's. Each takes megabytes and blocks the
+/// main thread while it loads, so they wait for the first text field.
 pub fn switch_on(view: &WebView) {
-    let Some(context) = view.context() else { return };
-    glib::timeout_add_local_once(DELAY, move || {
+    let (Some(context), Some(manager)) = (view.context(), view.user_content_manager()) else { return };
+    let (frames, time) = (UserContentInjectedFrames::TopFrame, UserScriptInjectionTime::Start);
+    manager.add_script(&UserScript::for_world(SCRIPT, frames, time, NAME, &[], &[]));
+    manager.register_script_message_handler_in_world(NAME, NAME);
+    let context = std::cell::Cell::new(Some(glib::prelude::ObjectExt::downgrade(&context)));
+    manager.connect_script_message_received(Some(NAME), move |_, _| {
+        let Some(context) = context.take().and_then(|context| context.upgrade()) else { return };
         let system = glib::language_names();
         context.set_spell_checking_languages(&languages(system.iter().map(|name| name.as_str())));
         context.set_spell_checking_enabled(true);
