@@ -22,7 +22,7 @@ days-planned =
         [one] { $count } Tag geplant
        *[other] { $count } Tage geplant
     }
-nothing-planned = Nichts geplant
+nothing-planned = Nichts eingeplant
 report-for = Bericht für { $name }
 belongs-to = Gehört zu
 move-to = Zu einer Persona verschieben

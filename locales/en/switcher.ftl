@@ -31,7 +31,7 @@ days-planned =
         [one] { $count } day planned
        *[other] { $count } days planned
     }
-nothing-planned = Nothing planned
+nothing-planned = Nothing scheduled
 # $name (String)
 report-for = Report for { $name }
 belongs-to = Belongs to

@@ -22,7 +22,7 @@ days-planned =
         [one] { $count } día planificado
        *[other] { $count } días planificados
     }
-nothing-planned = Nada planificado
+nothing-planned = Nada programado
 report-for = Informe de { $name }
 belongs-to = Pertenece a
 move-to = Mover a una identidad

@@ -26,7 +26,7 @@ days-planned =
         [one] { $count } jour planifié
        *[other] { $count } jours planifiés
     }
-nothing-planned = Rien de planifié
+nothing-planned = Rien de programmé
 report-for = Rapport pour { $name }
 belongs-to = Appartient à
 move-to = Déplacer vers un persona

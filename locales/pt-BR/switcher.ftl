@@ -22,7 +22,7 @@ days-planned =
         [1] { $count } dia planejado
        *[other] { $count } dias planejados
     }
-nothing-planned = Nada planejado
+nothing-planned = Nada agendado
 report-for = Relatório de { $name }
 belongs-to = Pertence a
 move-to = Mover para uma persona

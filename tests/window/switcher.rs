@@ -35,7 +35,7 @@ fn export(window: &Window) -> String {
 }
 
 fn each_gets_its_own_report(window: &Window) {
-    window.find("//*[@id='persona-rows']/li[contains(., 'Florist')][contains(., 'Nothing planned')]");
+    window.find("//*[@id='persona-rows']/li[contains(., 'Florist')][contains(., 'Nothing scheduled')]");
     inspect(window, "persona-rows");
     window.button("Report for Bakery").click();
     let bakery = export(window);
