@@ -41,11 +41,11 @@ fn a_run_waits_survives_a_restart_and_retries_its_webhook() {
         "conditions": [{ "if": "words", "any": ["rye"] }, { "if": "language", "language": "en" }],
         "steps": [
             { "do": "save_idea" }, { "do": "wait", "minutes": 90 },
-            { "do": "call_webhook", "url": format!("http://127.0.0.1:{port}/hook"), "text": "New: {title}" },
+            { "do": "call_webhook", "url": format!("http://127.0.0.1:{port}/hook"), "text": "**New:** {title}" },
             { "do": "notify", "text": "Told the chat about {link}" },
         ],
     }));
-    let title = "Rye \"} {link} @channel";
+    let title = "Rye \"} {link} 2*3 @channel";
     blog.add("rye", title, "This is what we have for you today, and there will be more of it.", 0);
     blog.add("oat", "Oat", "This is what we have for you today.", 0);
     blog.add("roggen", "Rye", "Das ist unser neues Brot, und wir haben es heute auch für euch.", 0);
@@ -65,7 +65,7 @@ fn a_run_waits_survives_a_restart_and_retries_its_webhook() {
     let calls = calls.lock().unwrap().clone();
     assert_eq!(calls.len(), 2);
     assert_eq!((calls[0].0.as_str(), &calls[0]), ("/hook", &calls[1]), "a retry is the same request");
-    assert_eq!(calls[1].2["content"], format!("New: {title}"));
+    assert_eq!(calls[1].2["content"], format!("**New:** {}", title.replace('*', r"\*")));
     assert_eq!(ada.fate(&rule, title), "idea/matched");
     assert_eq!(ada.inbox()["notices"].as_array().unwrap().len(), 1);
 }

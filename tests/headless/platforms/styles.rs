@@ -17,9 +17,9 @@ fn markdown_is_sent_and_a_lost_reply_is_settled() {
         let [post] = platform.posts_with("Rye").try_into().unwrap();
         post.fields
     };
-    assert_eq!(sent(Network::Discord)["content"], "🍞 **Rye**\n2*3 ***loaves*** *today*");
+    assert_eq!(sent(Network::Discord)["content"], "🍞 **Rye**\n2\\*3 ***loaves*** *today*");
     let reddit = sent(Network::Reddit);
-    assert_eq!([&reddit["title"], &reddit["text"]], ["🍞 Rye", "2*3 ***loaves*** *today*"]);
+    assert_eq!([&reddit["title"], &reddit["text"]], ["🍞 Rye", "2\\*3 ***loaves*** *today*"]);
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Fills placeholders with an item's text. Outside text stays text: it is inserted once and never read as a template.
 
 use domain::automation::Item;
+use domain::text::markdown::Dialect;
 use domain::text::{link, x};
 use serde_json::{Value, json};
 
@@ -63,9 +64,14 @@ pub fn webhook_body(rule: &str, message: &str, item: &Item) -> Value {
     let quiet = ["@channel", "@all", "@here", "@everyone"]
         .into_iter()
         .fold(escaped, |text, ping| text.replace(ping, &ping.replacen('@', "@\u{2060}", 1)));
+    // the rule's author may use Markdown, but the item's words stay text
+    let [title, summary] = [&item.title, &item.summary].map(|text| text.trim());
+    let [safe_title, safe_summary] = [title, summary].map(|text| Dialect::Discord.escape(text));
+    let pieces: Vec<_> = if title.contains(summary) { vec![message] } else { message.split(summary).collect() };
+    let content = pieces.iter().map(|piece| piece.replace(title, &safe_title)).collect::<Vec<_>>().join(&safe_summary);
     json!({
         "text": quiet,
-        "content": message.chars().take(2_000).collect::<String>(),
+        "content": content.chars().take(2_000).collect::<String>(),
         "allowed_mentions": { "parse": [] },
         "rule": rule,
         "item": {

@@ -13,6 +13,7 @@ use crate::mutation::PartKeys;
 use crate::network::inbox::{ReplyRules, Target};
 use crate::post::{Content, Draft, Image, Part, Visibility};
 use crate::role::Permission;
+use crate::text::markdown::Dialect;
 use crate::text::{ImageFacts, PartText, Rule, Violation, check, mastodon, measure};
 
 /// How long a reply waits for a connection or an approval before the user is asked.
@@ -174,7 +175,9 @@ impl ReplyTo {
     /// How much of the tightest limit on its text a reply uses, and that limit.
     pub fn count(&self, account: &Account, content: &Content) -> (u32, u32) {
         let part = part_text(content, &[]);
-        if let Some((used, limit)) = self.rules(account).and_then(|rules| rules.length.measure(part.text)) {
+        if let Some((used, limit)) =
+            self.rules(account).and_then(|rules| rules.length.measure(&counted(account, part.text)))
+        {
             return (small(used), small(limit));
         }
         let counters = measure(account.rules(), part).into_iter();
@@ -189,13 +192,18 @@ impl ReplyTo {
             let (network, measured, limit) = (account.network, small(measured), small(limit));
             (measured > limit).then_some(Violation { rule, network, measured, limit, image: None })
         };
-        if let Some(length) = rules.length.measure(part.text) {
+        if let Some(length) = rules.length.measure(&counted(account, part.text)) {
             found.retain(|violation| violation.image.is_some() || violation.rule == Rule::EmptyPost);
             found.extend(over(Rule::TextLength, length));
         }
         found.extend(over(Rule::ImagesPerPost, (images.len(), rules.images)));
         found
     }
+}
+
+/// The backslashes that keep Markdown's signs as text count too.
+fn counted(account: &Account, text: &str) -> String {
+    Dialect::of(account.network).map_or_else(|| text.to_owned(), |dialect| dialect.write(text))
 }
 
 fn part_text<'a>(content: &'a Content, images: &'a [ImageFacts<'a>]) -> PartText<'a> {

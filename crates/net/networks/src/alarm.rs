@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use domain::text::markdown::Dialect;
 pub use egress::Mail;
 use egress::{Egress, EgressError, Request, Response};
 use serde_json::{Value, json};
@@ -98,7 +99,8 @@ pub async fn webhook(egress: &Egress, url: &str, message: &Message) -> Result<()
     let escaped = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
     let body = json!({
         "id": id, "kind": kind, "title": title, "message": body,
-        "text": escaped, "content": text, "allowed_mentions": { "parse": [] },
+        "text": escaped, "mrkdwn": false,
+        "content": Dialect::Discord.escape(&text), "allowed_mentions": { "parse": [] },
     });
     let request =
         crate::webhook::request(url).header("idempotency-key", id).header("x-sendoff-automation", "1").json(&body);

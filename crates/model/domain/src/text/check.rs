@@ -5,6 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::fix::Fix;
+use super::markdown::sent;
 use super::rule::{Rule, megabytes};
 use super::rulebook::{NetworkRules, OfImage, Row, When};
 use super::style::Markup;
@@ -113,18 +114,18 @@ impl Violation {
 
 /// All rules of `network` that `part` breaks, the part's own first, then image by image; empty if it may be sent.
 pub fn check(rules: NetworkRules<'_>, part: PartText<'_>) -> Vec<Violation> {
-    check_rows(rules, rules.rows().collect(), part)
+    let text = sent(rules, part.is_reply, part.text);
+    check_rows(rules, rules.rows().collect(), PartText { text: &text, ..part })
 }
 
-/// As [`check`], with the limits of version 0.4.
+/// As [`check`], with the limits of version 0.4, which escaped nothing.
 pub(crate) fn check_0_4(rules: NetworkRules<'_>, part: PartText<'_>) -> Vec<Violation> {
-    check_rows(rules, rules.rows_in_0_4().collect(), part)
+    let text = Markup::of(rules, part.is_reply).write(part.text);
+    check_rows(rules, rules.rows_in_0_4().collect(), PartText { text: &text, ..part })
 }
 
 fn check_rows(rules: NetworkRules<'_>, mut rows: Vec<Row<'_>>, part: PartText<'_>) -> Vec<Violation> {
     let network = rules.network();
-    let text = Markup::of(rules, part.is_reply).write(part.text);
-    let part = PartText { text: &text, ..part };
     let broken = |rule, measured, limit, image| Violation { rule, network, measured, limit, image };
     let mut found = Vec::new();
     if part.text.trim().is_empty() && part.images.is_empty() {
@@ -154,7 +155,7 @@ fn check_rows(rules: NetworkRules<'_>, mut rows: Vec<Row<'_>>, part: PartText<'_
 /// two limits on a text; the one with less left in proportion matters first.
 pub fn measure(rules: NetworkRules<'_>, part: PartText<'_>) -> Vec<Measure> {
     let network = rules.network();
-    let text = Markup::of(rules, part.is_reply).write(part.text);
+    let text = sent(rules, part.is_reply, part.text);
     let part = PartText { text: &text, ..part };
     let shown = |row: &Row<'_>| {
         let counts = row.rule.is_of_text() || (row.rule == Rule::ImagesPerPost && !part.images.is_empty());

@@ -16,6 +16,7 @@ pub mod handle;
 pub mod heading;
 pub mod join;
 pub mod link;
+pub mod markdown;
 pub mod mastodon;
 pub mod mention;
 pub mod numbering;

@@ -73,7 +73,7 @@ impl Markup {
         }
     }
 
-    /// The text that is sent, and that the network counts.
+    /// Writes the styles. [`sent`](super::markdown::sent) also escapes the rest.
     pub fn write(self, text: &str) -> Cow<'_, str> {
         match self {
             Self::Markdown => markdown(text),

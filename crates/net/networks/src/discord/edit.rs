@@ -1,7 +1,7 @@
 //! Edits a message. Its files stay, because the request names no `attachments`.
 
 use domain::job::{Outcome, Remote};
-use domain::text::style::markdown;
+use domain::text::markdown::{Dialect, unescape};
 use egress::{Method, Request};
 use serde_json::{Value, json};
 
@@ -28,7 +28,7 @@ impl Editing for Discord {
         // without this, Discord would allow every mention, including @everyone
         let allowed = published.body.get("message").unwrap_or(&published.body).get("allowed_mentions");
         let allowed = allowed.cloned().unwrap_or_else(|| json!({ "parse": ["users"] }));
-        Ok(json!({ "content": markdown(input.text), "allowed_mentions": allowed }))
+        Ok(json!({ "content": Dialect::Discord.write(input.text), "allowed_mentions": allowed }))
     }
 
     async fn send_edit(&self, api: &Client<'_>, edit: &FrozenEdit) -> Outcome {
@@ -38,6 +38,6 @@ impl Editing for Discord {
 
     async fn read_text(&self, api: &Client<'_>, remote: &Remote) -> Result<Option<String>, CallError> {
         let message = api.json(request(api, Method::GET, remote)).await?;
-        Ok(Some(message.text("/content").ok_or_else(|| unexpected("message"))?.to_owned()))
+        Ok(Some(unescape(message.text("/content").ok_or_else(|| unexpected("message"))?)))
     }
 }

@@ -1,6 +1,6 @@
 //! Replies to the bot and mentions of it in its channel, and the threads below its posts. A webhook can't read.
 
-use domain::text::style::markdown;
+use domain::text::markdown::{Dialect, unescape};
 use egress::Request;
 use serde_json::{Value, json};
 
@@ -19,7 +19,8 @@ const WRITTEN: [u64; 2] = [0, 19];
 /// With a poll, and with names in place of `<@id>`.
 fn text(one: &Value) -> String {
     let choices = one.list("/poll/answers").iter().filter_map(|choice| choice.text("/poll_media/text"));
-    let text = with_poll(text_at(one, &["/content"]), one.text("/poll/question/text").unwrap_or_default(), choices);
+    let text =
+        with_poll(unescape(&text_at(one, &["/content"])), one.text("/poll/question/text").unwrap_or_default(), choices);
     one.list("/mentions").iter().fold(text, |text, user| {
         text.replace(&format!("<@{}>", text_at(user, &["/id"])), &format!("@{}", text_at(user, &["/username"])))
     })
@@ -138,7 +139,7 @@ impl Messaging for Discord {
         input: &PrepareInput<'_>,
     ) -> Result<Frozen, PrepareError> {
         let body = json!({
-            "content": markdown(input.text),
+            "content": Dialect::Discord.write(input.text),
             "allowed_mentions": { "parse": [], "replied_user": true },
             "nonce": input.key.chars().take(NONCE_MAX).collect::<String>(),
             "enforce_nonce": true,

@@ -8,8 +8,9 @@ use domain::account::Profile;
 use domain::job::{Outcome, Remote};
 use domain::metrics::{Figures, Format};
 use domain::network::Network::{self, Discord as NETWORK};
+use domain::text::markdown::{Dialect, unescape};
 use domain::text::rulebook::first_line;
-use domain::text::style::{markdown, plain};
+use domain::text::style::plain;
 use egress::{Multipart, Request};
 use serde_json::{Value, json};
 
@@ -61,7 +62,7 @@ fn message(api: &Client<'_>, message: &Value) -> Option<Remote> {
 }
 
 fn seen(api: &Client<'_>, one: &Value) -> Option<Seen> {
-    Some(Seen { remote: message(api, one)?, text: one.text("/content")?.to_owned(), at: one.time("/timestamp")? })
+    Some(Seen { remote: message(api, one)?, text: unescape(one.text("/content")?), at: one.time("/timestamp")? })
 }
 
 fn in_thread(request: Request, thread: &str) -> Request {
@@ -223,7 +224,7 @@ impl Platform for Discord {
             present(json!({ "id": at.to_string(), "filename": format!("file{at}.{}", file.kind.extension()), "description": filled(&file.alt) }))
         });
         let mut body = present(json!({
-            "content": filled(&markdown(input.text)),
+            "content": filled(&Dialect::Discord.write(input.text)),
             "allowed_mentions": { "parse": pings },
             "attachments": (!input.images.is_empty()).then(|| attachments.collect::<Vec<_>>()),
             "nonce": has_nonce.then(|| input.key.chars().take(NONCE_MAX).collect::<String>()),

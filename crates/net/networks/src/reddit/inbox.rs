@@ -1,7 +1,7 @@
 //! Reddit's own inbox: replies, mentions and private messages. Reading it marks nothing as read.
 
 use domain::job::plus;
-use domain::text::style::markdown;
+use domain::text::markdown::{Dialect, unescape};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -107,7 +107,7 @@ impl Messaging for Reddit {
             let id = text_at(child, &["/data/name"]);
             match (child.text("/data/author"), child.text("/data/body")) {
                 (Some("[deleted]"), Some("[deleted]" | "[removed]")) => changes.deleted.push(id),
-                (_, text) => changes.texts.extend(text.map(|text| (id, text.to_owned()))),
+                (_, text) => changes.texts.extend(text.map(|text| (id, unescape(text)))),
             }
         }
         Ok(changes)
@@ -120,7 +120,7 @@ impl Messaging for Reddit {
         target: &Target,
         input: &PrepareInput<'_>,
     ) -> Result<Frozen, PrepareError> {
-        let body = json!({ "api_type": "json", "thing_id": target.id, "text": markdown(input.text) });
+        let body = json!({ "api_type": "json", "thing_id": target.id, "text": Dialect::Reddit.write(input.text) });
         Ok(Frozen::new("/api/comment", body, input.text).below(&target.id))
     }
 

@@ -9,6 +9,7 @@ use domain::job::{Outcome, Remote};
 use domain::metrics::Format;
 use domain::network::Network::{self, Reddit as NETWORK};
 use domain::network::options::Options;
+use domain::text::markdown::unescape;
 use egress::Request;
 use jiff::Timestamp;
 use serde_json::Value;
@@ -63,7 +64,11 @@ fn thing(one: &Value) -> Option<Remote> {
 /// A post is known by its title, a comment by its body.
 fn seen(one: &Value) -> Option<Seen> {
     let at = Timestamp::from_second(one.get("created_utc")?.as_f64()? as i64).ok()?;
-    Some(Seen { remote: thing(one)?, text: one.text("/title").or(one.text("/body"))?.to_owned(), at })
+    Some(Seen {
+        remote: thing(one)?,
+        text: one.text("/title").map(str::to_owned).or_else(|| one.text("/body").map(unescape))?,
+        at,
+    })
 }
 
 #[boxed::async_impl]

@@ -2,8 +2,8 @@
 
 use domain::network::Network::Reddit as NETWORK;
 use domain::network::options::Options;
+use domain::text::markdown::{Dialect, reddit_post};
 use domain::text::rulebook::first_line;
-use domain::text::style::{Markup, markdown};
 use egress::{Multipart, Request, Upload};
 use serde_json::{Value, json};
 
@@ -60,10 +60,10 @@ pub(super) async fn prepare(
             return Err(refuse("Sendoff can't add files to a Reddit comment."));
         }
         let root = parent_id(reply.root)?;
-        let body = json!({ "api_type": "json", "thing_id": root, "text": markdown(input.text) });
+        let body = json!({ "api_type": "json", "thing_id": root, "text": Dialect::Reddit.write(input.text) });
         return Ok(Frozen::new("/api/comment", body, input.text).below(root));
     }
-    let written = Markup::MarkdownBelowTitle.write(input.text);
+    let written = reddit_post(input.text);
     let (subreddit, (title, text)) = (subreddit(input.options), first_line(&written));
     let flair = match option(input.options, NETWORK, "flair") {
         Some(wanted) => {

@@ -2,6 +2,7 @@
 
 use domain::network::Network;
 use domain::text::compare::{Likeness, compare};
+use domain::text::markdown::{Dialect, reddit_post, unescape};
 use domain::text::phrases::Words;
 use domain::text::style::{Markup, Style, markdown, pieces, plain, toggled, typed};
 use domain::text::{NetworkRules, PartText, Rule, measure};
@@ -84,5 +85,33 @@ fn any_styled_text_reads_as_its_plain_words() {
         assert_eq!(plain(&markdown(&styled)).replace('*', ""), text.replace('*', ""));
         assert_eq!(compare(&styled, &text), Likeness::Same, "{styled:?}");
         assert_eq!(Words::of(&styled), Words::of(&text));
+    }
+}
+
+#[test]
+fn typed_signs_stay_text_on_discord_and_reddit() {
+    for (typed, sent) in [
+        ("Kund*innen, _all_ `x` ~~5~~ ||a||", r"Kund\*innen, \_all\_ \`x\` \~\~5\~\~ \|\|a\|\|"),
+        ("# 1\n\n> 5 kg\n\n3. Mai\n\n- Ada", "\\# 1\n\n\\> 5 kg\n\n3\\. Mai\n\n\\- Ada"),
+        ("[menu](https://a.example/_a_/~b*) C:\\", r"\[menu](https://a.example/_a_/~b*) C:\\"),
+        ("𝗥𝘆𝗲 2*3 :ear_of_rice: [new] Q&A", r"**Rye** 2\*3 :ear_of_rice: [new] Q&A"),
+    ] {
+        assert_eq!([Dialect::Discord, Dialect::Reddit].map(|dialect| dialect.write(typed)), [sent; 2]);
+    }
+    let harmless = "#bread ~5 m^2 | <@12> <:_rye_:34>\n-5";
+    assert_eq!(Dialect::Discord.write(harmless), harmless);
+    assert_eq!(reddit_post("2*3\nm^2 &lt; u/_ada_\n#bread"), "2*3\nm\\^2 \\&lt; u/_ada_  \n\\#bread");
+    let used = |rules| measure(rules, PartText { text: "2*3", ..PartText::default() })[0].used;
+    let network = Network::Discord;
+    assert_eq!([NetworkRules::Api { network, premium: false }, NetworkRules::of(network)].map(used), [4, 3]);
+}
+
+#[test]
+fn an_escaped_text_reads_back_as_it_was_typed() {
+    let (signs, mut random) = (Vec::from_iter("aé1 \n\\*_~|`[]()#>-.<:".chars()), fastrand::Rng::with_seed(1));
+    for _ in 0..1_000 {
+        let text: String = (0..12).map(|_| signs[random.usize(..signs.len())]).collect();
+        assert_eq!(unescape(&Dialect::Discord.escape(&text)), text);
+        assert_eq!(compare(&text, &unescape(&Dialect::Reddit.escape(&text))), Likeness::Same, "{text:?}");
     }
 }
