@@ -4,7 +4,9 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{Encoding, MACINTOSH, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use encoding_rs::{
+    Encoding, ISO_8859_6, KOI8_U, MACINTOSH, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1251, WINDOWS_1252, WINDOWS_1256,
+};
 
 use crate::Error;
 
@@ -64,6 +66,13 @@ fn detect(bytes: &[u8]) -> &'static Encoding {
     if !guess.is_single_byte() {
         return guess;
     }
+    if is_misread_arabic(sample, guess) {
+        return WINDOWS_1256;
+    }
+    // Cyrillic in capitals looks like the much rarer KOI8 without any
+    if guess == KOI8_U && sample.iter().all(|byte| *byte < 0xE0) {
+        return WINDOWS_1251;
+    }
     let pairs = || sample.iter().zip(sample.iter().skip(1));
     // The detector does not know Mac Roman, which older Excel for Mac writes. Its small accented letters and closing quotes are
     // capitals and rare signs on Windows, whose small accented letters begin at 0xE0.
@@ -76,6 +85,19 @@ fn detect(bytes: &[u8]) -> &'static Encoding {
     // and it takes the pound sign of a price for a Polish letter
     let is_price = pairs().any(|(byte, after)| *byte == 0xA3 && after.is_ascii_digit());
     if is_price && differences(sample, guess) == 1 { WINDOWS_1252 } else { guess }
+}
+
+/// The detector takes a few Arabic words for words of only accented letters, or for Cyrillic capitals with stray small letters.
+fn is_misread_arabic(sample: &[u8], guess: &'static Encoding) -> bool {
+    let has_small_letters = sample.iter().any(|byte| *byte >= 0xE0);
+    let is_suspect = guess == WINDOWS_1252 || guess == ISO_8859_6 || (guess == WINDOWS_1251 && has_small_letters);
+    let text = WINDOWS_1256.decode_without_bom_handling(sample).0;
+    let words = || text.split(|c: char| c.is_ascii() && !c.is_ascii_alphabetic()).filter(|word| !word.is_ascii());
+    let is_arabic = |c: char| matches!(c, '\u{60C}'..='\u{64B}' | '\u{67E}'..='\u{6AF}');
+    // alef is its most frequent letter
+    is_suspect
+        && words().all(|word| word.chars().all(is_arabic))
+        && words().any(|word| word.contains('\u{627}') && word.chars().count() > 2)
 }
 
 /// How many different bytes of the sample read otherwise in a single-byte encoding than in Windows-1252.

@@ -258,7 +258,7 @@ fn take(
             let file = std::fs::File::open(path).map(|file| file.take(images::FILE_MAX as u64 + 1));
             file.and_then(|mut file| file.read_to_end(&mut bytes)).map_err(|error| storage_io(&error))?;
             if kind.is_attachment() {
-                let taken = engine_media::attachments::take(name, &bytes, now)?;
+                let taken = engine_media::attachments::take_exported(name, &bytes, now)?;
                 return images::store(profile, &taken).map(|()| taken.media);
             }
             return image(profile, name, &bytes, decoders, now);

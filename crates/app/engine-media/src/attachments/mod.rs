@@ -9,6 +9,7 @@ use base64::engine::general_purpose::STANDARD as BASE64;
 use contract::attachments::{AttachmentExported, ExportAttachment, FileAdded, ImportAttachment};
 use contract::posts::ImageSize;
 use contract::{ApiError, BadFile, Code};
+use domain::document::subtitles::Sentence;
 use domain::id::MediaId;
 use domain::media::{Media, MediaType};
 use domain::network::Network;
@@ -46,6 +47,26 @@ pub fn take(name: &str, bytes: &[u8], now: Timestamp) -> Result<Taken, ApiError>
         _ if has_extension(name, &["pdf"]) => return Err(BadFile::DamagedPdf.into()),
         _ => (MediaType::Srt, 1, subrip(bytes)?.into_bytes()),
     };
+    Ok(with_record(name, kind, frames, bytes, now))
+}
+
+/// As [`take`], for a file of an export. Its captions were converted already, and a second time could change them.
+pub fn take_exported(name: &str, bytes: &[u8], now: Timestamp) -> Result<Taken, ApiError> {
+    let is_text = bytes.len() <= captions::BYTES_MAX as usize && str::from_utf8(bytes).is_ok();
+    match MediaType::of_attachment(bytes) {
+        Some(MediaType::Srt) if is_text => Ok(with_record(name, MediaType::Srt, 1, bytes.to_vec(), now)),
+        _ => take(name, bytes, now),
+    }
+}
+
+/// A caption file with exactly these words.
+pub(crate) fn caption_file(name: &str, sentences: &[Sentence], now: Timestamp) -> Result<Taken, ApiError> {
+    let bytes = captions::to_srt(sentences).into_bytes();
+    let kind = MediaType::of_attachment(&bytes).ok_or(BadFile::Captions)?;
+    Ok(with_record(name, kind, 1, bytes, now))
+}
+
+fn with_record(name: &str, kind: MediaType, frames: u32, bytes: Vec<u8>, now: Timestamp) -> Taken {
     let name: String = name.chars().filter(|one| !one.is_control()).take(Media::NAME_MAX).collect();
     let media = Media {
         id: MediaId::of(&bytes),
@@ -65,7 +86,7 @@ pub fn take(name: &str, bytes: &[u8], now: Timestamp) -> Result<Taken, ApiError>
         created_at: now,
         owners: Default::default(),
     };
-    Ok(Taken { media, bytes, preview: Vec::new(), first_only: false })
+    Taken { media, bytes, preview: Vec::new(), first_only: false }
 }
 
 fn pages(pdf: &[u8]) -> Result<u32, BadFile> {
@@ -84,7 +105,12 @@ pub(crate) fn caption_text(bytes: &[u8]) -> Result<String, BadFile> {
 
 fn subrip(bytes: &[u8]) -> Result<String, ApiError> {
     let text = caption_text(bytes)?;
-    captions::normalize(&text).map_err(|error| ApiError::from(BadFile::Captions).with_detail(error.to_string()))
+    captions::normalize(&text).map_err(bad_captions)
+}
+
+pub(crate) fn bad_captions(cause: impl std::fmt::Display) -> ApiError {
+    let error = ApiError::from(BadFile::Captions).with_detail(cause.to_string());
+    ApiError { message: format!("{} Cause: {cause}.", error.message), ..error }
 }
 
 /// A file's record. In a team, the file is downloaded if it isn't here yet.

@@ -6,7 +6,7 @@ use contract::attachments::FileAdded;
 use contract::video_editor::{
     GetSubtitles, ImportSubtitles, SaveCaptionFile, SaveSubtitles, SubtitlesSaved, SubtitlesView, VideoProblem,
 };
-use contract::{ApiError, BadFile, Code};
+use contract::{ApiError, Code};
 use domain::document::subtitles::{Sentence, Subtitles};
 use domain::id::MediaId;
 use domain::media::Media;
@@ -15,7 +15,7 @@ use domain::{Mutation, captions};
 use engine_core::dispatch::{Call, handler};
 
 use super::editor::owners_of_copy;
-use crate::attachments::{self, store_file};
+use crate::attachments::{self, bad_captions, store_file};
 use crate::library::notes::described_only_by;
 use crate::library::shelved;
 
@@ -60,11 +60,14 @@ async fn save_subtitles(call: &Call, command: SaveSubtitles) -> Result<Subtitles
 
 #[handler]
 async fn import_subtitles(call: &Call, command: ImportSubtitles) -> Result<SubtitlesSaved, ApiError> {
-    self::video(call, command.media).await?;
+    let (_, Video { duration_ms, .. }) = self::video(call, command.media).await?;
     let bytes = BASE64.decode(&command.data);
     let bytes = bytes.map_err(|_| ApiError::new(Code::BadRequest, "The file's data isn't valid Base64."))?;
-    let sentences = captions::sentences(&attachments::caption_text(&bytes)?);
-    let sentences = sentences.map_err(|error| ApiError::from(BadFile::Captions).with_detail(error.to_string()))?;
+    let sentences =
+        captions::sentences_for_video(&attachments::caption_text(&bytes)?, duration_ms).map_err(bad_captions)?;
+    if duration_ms > 0 && sentences.iter().all(|sentence| u64::from(sentence.start_ms) >= duration_ms) {
+        return Err(bad_captions("every caption starts after the video has ended"));
+    }
     write_subtitles(call, command.media, sentences, None).await
 }
 
@@ -76,7 +79,7 @@ async fn save_caption_file(call: &Call, SaveCaptionFile { media }: SaveCaptionFi
     }
     let stem = video.name.rsplit_once('.').map_or(video.name.as_str(), |(stem, _)| stem);
     let (name, now) = (format!("{stem}.srt"), call.engine.now());
-    let file = store_file(call, move || attachments::take(&name, captions::to_srt(&sentences).as_bytes(), now)).await?;
+    let file = store_file(call, move || attachments::caption_file(&name, &sentences, now)).await?;
     let media = Media { owners: owners_of_copy(call, &video).await?, folder: video.folder, ..file.media };
     call.engine.mutate(Mutation::AddMedia { media: media.clone() }).await?;
     Ok(FileAdded { media: shelved(call, media.id).await?.unwrap_or(media) })

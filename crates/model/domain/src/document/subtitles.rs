@@ -53,7 +53,7 @@ impl Subtitles {
 
     /// The words in a stored caption file, as many as fit.
     pub fn of_captions(file: MediaId, subrip: &[u8]) -> Self {
-        Self::shown_by(file, crate::captions::sentences(&String::from_utf8_lossy(subrip)).unwrap_or_default())
+        Self::shown_by(file, crate::captions::stored_sentences(&String::from_utf8_lossy(subrip)))
     }
 
     fn shown_by(file: MediaId, all: impl IntoIterator<Item = Sentence>) -> Self {
