@@ -30,6 +30,9 @@ pub fn check(tracked: &Tracked) -> Vec<String> {
     for file in tracked.with_extension(&["rs"]).filter(|file| has_unbuilt_tests(file, tracked)) {
         wrong.push(format!("{}: its tests never run, because the crate has `test = false`", file.path));
     }
+    for file in tracked.below("ui").filter(|file| file.text.contains(":not(:has(")) {
+        wrong.push(format!("{}: `:not(:has())` makes WebKit style the whole page again; use two rules", file.path));
+    }
     wrong
 }
 
@@ -84,6 +87,12 @@ mod tests {
         let found = |manifest| check(&Tracked::planted(&[("a/Cargo.toml", manifest), ("a/src/b.rs", "#[test]")])).len();
         assert_eq!(found("[lib]\ntest = false"), 1);
         assert_eq!(found("[lib]\ndoctest = false\n\n[[bin]]\ntest = false"), 0);
+    }
+
+    #[test]
+    fn a_negated_has_is_found() {
+        assert_eq!(violations("ui/styles/forms.css", "label:not(:has(:focus-visible)) {}"), 1);
+        assert_eq!(violations("ui/styles/forms.css", "label:has(:focus-visible) {}"), 0);
     }
 
     #[test]

@@ -113,12 +113,15 @@ pub fn Event(props: &EventProps) -> Html {
     let is_usual = matches!(line.status, PostStatus::Scheduled | PostStatus::Published);
     let owner = props.owner.as_deref();
     let whose = owner.map(|owner| format!(", {}", owner.name)).unwrap_or_default();
+    // for a rule in `base.css`: bold letters need shaping, and other surrogate pairs may too
+    let has_styled = |text: &str| text.contains(|letter: char| letter.len_utf16() > 1);
+    let styled = has_styled(&line.title) || summary.is_some_and(|summary| has_styled(&summary.words));
     html! {
         <a
             {key}
             id={element_id(post)}
             href={format!("#{}", Route::Post { post }.to_path())}
-            class={classes!("ev", line.status.wire(), planned.then_some("planned"), selected.then_some("selected"), picked.then_some("picked"), if summary.is_some() { "ev-large" } else { "ev-small" }, image.is_some().then_some("pictured"), owner.map(|_| "owned"), owner.map(|owner| owner.class.clone()))}
+            class={classes!("ev", line.status.wire(), planned.then_some("planned"), selected.then_some("selected"), picked.then_some("picked"), styled.then_some("styled"), if summary.is_some() { "ev-large" } else { "ev-small" }, image.is_some().then_some("pictured"), owner.map(|_| "owned"), owner.map(|owner| owner.class.clone()))}
             data-owner={owner.map(|owner| owner.initial.clone())}
             {tabindex}
             aria-current={selected.then_some("true")}

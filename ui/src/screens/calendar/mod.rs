@@ -74,7 +74,7 @@ use self::picked_bar::PickedBar;
 use self::placed::use_with_placed;
 use self::timing::{NUDGES, NewTime, proposed, use_retiming};
 use self::unscheduled::{UnscheduledList, has_words, use_unscheduled};
-use self::week::{Week, use_hours};
+use self::week::{Week, use_hours, use_top_after_week};
 use crate::backend::{prefetch, use_query_if};
 use crate::components::{Skeleton, use_pace, use_steady, view};
 use crate::frame::context::{Bound, use_commands, use_frame};
@@ -116,6 +116,7 @@ pub fn CalendarScreen() -> Html {
     let in_team = use_team().is_some();
     let panel = use_panel();
     let (by_hour, onhours) = use_hours();
+    use_top_after_week(state.view == View::Week);
     let ideas = use_ideas(&panel);
     let writing = use_state_eq(|| None::<Form>);
     let date = use_state_eq(|| None::<Rc<Entry>>);

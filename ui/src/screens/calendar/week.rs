@@ -14,7 +14,7 @@ use super::drag::{on_drop, use_hover};
 use super::empty::EmptyNote;
 use super::entries::{Strip, add_entry};
 use super::event::use_owners;
-use super::focus::element_id;
+use super::focus::{VIEW, element_id};
 use super::grid::Grid;
 use super::ideas::chip;
 use super::month::clock_mark;
@@ -164,16 +164,19 @@ fn use_scrolling(node: &NodeRef, grid: &Grid, by_hour: bool) {
             placeholder.iter().for_each(platform::scroll_near);
         });
     }
-    let node = node.clone();
-    use_effect_with((), move |()| {
-        // the other views share what scrolls
-        let scroller = node.cast::<Element>().and_then(|grid| grid.parent_element());
-        move || {
-            if let Some(scroller) = scroller {
-                scroller.set_scroll_top(0);
-            }
-        }
-    });
+}
+
+/// The views share what scrolls, and the one after a week starts at the top.
+#[hook]
+pub fn use_top_after_week(is_week: bool) {
+    let was_week = use_mut_ref(|| is_week).replace(is_week);
+    // while rendering: once the page has changed, scrolling would lay out the week again just before it goes
+    if was_week
+        && !is_week
+        && let Some(scroller) = platform::document().and_then(|page| page.get_element_by_id(VIEW))
+    {
+        scroller.set_scroll_top(0);
+    }
 }
 
 /// Cards have no hours, and start at the top.
