@@ -50,7 +50,7 @@ function onPaste(event) {
   const namesImage = /^https?:\S+$/.test(text) && data.getData('text/html').includes('<img')
   if (text && !namesFiles && !namesImage) return
   event.preventDefault()
-  if (text) event.stopImmediatePropagation()
+  if (text || !data.types.includes('text/html')) event.stopImmediatePropagation()
   waiting = (files) => {
     if (files.length > 0) {
       target?.dispatchEvent(new ClipboardEvent('paste', { bubbles: true, cancelable: true, clipboardData: transferOf(files) }))
@@ -58,7 +58,8 @@ function onPaste(event) {
       document.execCommand('insertText', false, text)
     }
   }
-  world.webkit.messageHandlers.pasted.postMessage('')
+  // only after the page has read the clipboard: its owner may ignore a second request, and then WebKit freezes for 30 seconds
+  setTimeout(() => world.webkit.messageHandlers.pasted.postMessage(''))
 }
 
 function takeWaiting() {
@@ -87,7 +88,9 @@ world.incoming = {
     /** @param {string} base64 */
     const bytes = (base64) => {
       const binary = atob(base64)
-      return new Uint8Array(binary.length).map((_, at) => binary.charCodeAt(at))
+      const all = new Uint8Array(binary.length)
+      for (let at = 0; at < all.length; at++) all[at] = binary.charCodeAt(at)
+      return all
     }
     takeWaiting()(files.map(([name, type, base64]) => new File([bytes(base64)], name, { type })))
   },

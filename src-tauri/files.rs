@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use std::rc::Rc;
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
+use gtk::gdk_pixbuf::{Colorspace, Pixbuf};
 use gtk::prelude::*;
 use gtk::{Clipboard, SelectionData, gdk, gio, glib};
 use webkit2gtk::{
@@ -82,18 +83,29 @@ fn paste(view: &WebView, chosen: &Chosen) {
 
 /// A screenshot stays in memory, because the workspace may be encrypted.
 fn paste_image(view: WebView, clipboard: &Clipboard) {
-    let send_image = move |png: Option<Vec<u8>>| {
-        send(&view, png.map(|png| ("image.png".to_owned(), PNG.to_owned(), png)).as_slice())
-    };
+    let files = |png: Option<Vec<u8>>| Vec::from_iter(png.map(|png| ("image.png".to_owned(), PNG.to_owned(), png)));
     clipboard.request_contents(&gdk::Atom::intern(PNG), move |clipboard, data| {
         if data.length() > 0 && data.data_type() == gdk::Atom::intern(PNG) {
-            send_image(Some(data.data()));
+            let png = data.data();
+            send(view, move || files(Some(png)));
         } else {
             clipboard.request_image(move |_, image| {
-                send_image(image.and_then(|image| image.save_to_bufferv("png", &[]).ok()))
+                let encoder = image.map(png_encoder);
+                send(view, move || files(encoder.and_then(|encode| encode())));
             });
         }
     });
+}
+
+/// A `Pixbuf` can't leave its thread, but its pixels can.
+fn png_encoder(image: &Pixbuf) -> impl FnOnce() -> Option<Vec<u8>> + Send + use<> {
+    let (pixels, has_alpha, stride) = (image.read_pixel_bytes(), image.has_alpha(), image.rowstride());
+    let (width, height) = (image.width(), image.height());
+    move || {
+        Pixbuf::from_bytes(&pixels, Colorspace::Rgb, has_alpha, 8, width, height, stride)
+            .save_to_bufferv("png", &[])
+            .ok()
+    }
 }
 
 /// Through a file chooser, the page gets files that stay on disk until it reads them, however large they are.
@@ -104,7 +116,7 @@ fn hand_over(view: &WebView, chosen: &Chosen, paths: Vec<PathBuf>) {
             let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
             (name, gio::content_type_guess(Some(path), &[]).0.into(), std::fs::read(path).unwrap_or_default())
         };
-        return send(view, &paths.iter().map(read).collect::<Vec<_>>());
+        return send(view.clone(), move || paths.iter().map(read).collect());
     }
     chosen.set(Some(paths));
     let chosen = Rc::clone(chosen);
@@ -112,12 +124,18 @@ fn hand_over(view: &WebView, chosen: &Chosen, paths: Vec<PathBuf>) {
     run(view, "incoming.choose()", None, move || chosen.set(None));
 }
 
-/// Each file's name, type and content.
-fn send(view: &WebView, files: &[(String, String, Vec<u8>)]) {
-    let list: Vec<_> = files.iter().map(|(name, kind, bytes)| (name, kind, BASE64_STANDARD.encode(bytes))).collect();
-    let arguments = glib::VariantDict::new(None);
-    arguments.insert("list", serde_json::json!(list).to_string());
-    run(view, "incoming.receive(list)", Some(&arguments.end()), || ());
+/// `files` gives each file's name, type and content. It runs off the window's thread.
+fn send(view: WebView, files: impl FnOnce() -> Vec<(String, String, Vec<u8>)> + Send + 'static) {
+    let list = gio::spawn_blocking(move || {
+        let list: Vec<_> =
+            files().into_iter().map(|(name, kind, bytes)| (name, kind, BASE64_STANDARD.encode(bytes))).collect();
+        serde_json::json!(list).to_string()
+    });
+    glib::MainContext::default().spawn_local(async move {
+        let arguments = glib::VariantDict::new(None);
+        arguments.insert("list", list.await.unwrap_or_else(|_| "[]".to_owned()));
+        run(&view, "incoming.receive(list)", Some(&arguments.end()), || ());
+    });
 }
 
 fn run(view: &WebView, script: &str, arguments: Option<&glib::Variant>, then: impl FnOnce() + 'static) {

@@ -77,6 +77,40 @@ fn a_large_image_does_not_pass_through_the_isolation_frame() {
     assert!((1..10_000).contains(&largest), "the largest call had {largest} bytes");
 }
 
+/// xclip sends over 1 MB in pieces, and ignores other requests meanwhile.
+#[test]
+fn the_page_does_not_read_the_clipboard_while_a_large_image_arrives() {
+    let Some(desk) = Desk::new() else { return };
+    let (window, input) = composing(&desk);
+    window.script(
+        "window.pastes = []; addEventListener('paste', (event) => window.pastes.push(event.isTrusted), true)",
+        &[],
+    );
+    let mut screenshot = picture::png(60, 40, 1);
+    screenshot.resize(2_000_000, 0);
+    let _screenshot = input.copy("image/png", &screenshot);
+    input.press("ctrl+v");
+    counts(&window, ".part .tile img", 1);
+    assert_eq!(window.script("return window.pastes", &[]), json!([false]));
+}
+
+#[test]
+fn a_long_text_is_pasted_in_one_step_and_one_past_the_limit_is_refused() {
+    let Some(desk) = Desk::new() else { return };
+    let (window, input) = composing(&desk);
+    window.script("window.inputs = 0; addEventListener('input', () => window.inputs++, true)", &[]);
+    let text = "Rye  <b> &amp; spelt\n\n".repeat(40) + "Oats\n";
+    let _long = input.copy("UTF8_STRING", text.as_bytes());
+    input.press("ctrl+v");
+    reads(&window, &text);
+    let _too_long = input.copy("UTF8_STRING", "Rye\n".repeat(20_000).as_bytes());
+    input.press("ctrl+v");
+    window.see("Copy at most 65,000 characters.");
+    assert_eq!(window.script("return window.inputs", &[]), 1);
+    input.press("ctrl+z");
+    reads(&window, "");
+}
+
 /// WebDriver answers file choosers itself, so only this test sees the way that users' files take.
 #[test]
 #[ignore = "full suite"]

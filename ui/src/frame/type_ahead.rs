@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo_timers::future::TimeoutFuture;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{ClipboardEvent, Element, Event, HtmlDocument, HtmlElement, InputEvent, KeyboardEvent};
+use web_sys::{ClipboardEvent, Element, Event, HtmlElement, InputEvent, KeyboardEvent};
 use yew::platform::spawn_local;
 
 use crate::{later, platform};
@@ -202,7 +202,5 @@ fn replay(original: &KeyboardEvent) -> Option<()> {
 }
 
 fn insert(text: &str) {
-    if let Some(document) = platform::document().and_then(|document| document.dyn_into::<HtmlDocument>().ok()) {
-        let _ = document.exec_command_with_show_ui_and_value("insertText", false, text);
-    }
+    super::paste::insert_text(text);
 }

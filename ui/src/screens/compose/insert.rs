@@ -4,8 +4,9 @@ use std::cell::Cell;
 use std::ops::Range;
 
 use wasm_bindgen::JsCast;
-use web_sys::{ClipboardEvent, Event, File, HtmlDocument, HtmlTextAreaElement};
+use web_sys::{ClipboardEvent, Event, File, HtmlTextAreaElement};
 
+use crate::frame::paste::insert_text;
 use crate::state::pasted;
 use crate::{files, platform};
 
@@ -112,7 +113,6 @@ pub fn paste(event: &Event) -> Vec<File> {
     let Some((data, field)) = data.zip(field.filter(|field| !field.read_only())) else { return Vec::new() };
     event.prevent_default();
     let files = files::files_pasted(&data);
-    // written as if typed, every line has its spelling checked
     if let Some(text) = files.is_empty().then(|| pasted::text(&data)).filter(|text| !text.is_empty()) {
         write(&field, selection(&field), &text);
         // what is typed next is another step
@@ -139,11 +139,8 @@ fn units(text: &str) -> u32 {
 fn write(field: &HtmlTextAreaElement, (start, end): (u32, u32), text: &str) {
     let _ = field.focus();
     let _ = field.set_selection_range(start, end);
-    let document = platform::document().and_then(|document| document.dyn_into::<HtmlDocument>().ok());
     IS_WRITING.set(true);
-    let typed = document.is_some_and(|document| {
-        document.exec_command_with_show_ui_and_value("insertText", false, text).unwrap_or(false)
-    });
+    let typed = insert_text(text);
     IS_WRITING.set(false);
     if !typed && field.set_range_text_with_start_and_end(text, start, end).is_ok() {
         let caret = start.saturating_add(units(text));

@@ -94,8 +94,8 @@ pub(super) fn enrich(plain: &str, tokens: &[Token]) -> String {
                 for word in text.split_whitespace() {
                     let Some((skipped, after)) = split_near(rest, word) else { continue };
                     rich.push_str(skipped);
-                    let line = rich.rsplit('\n').next().unwrap_or_default();
-                    if let Some(marker) = marker.take().filter(|_| is_list && line.trim().is_empty()) {
+                    let starts_line = || rich.chars().rev().take_while(|c| *c != '\n').all(char::is_whitespace);
+                    if let Some(marker) = marker.take().filter(|_| is_list && starts_line()) {
                         rich.extend([marker, " "]);
                     }
                     rich.push_str(word);
