@@ -115,6 +115,7 @@ const RULES: &[Rule] = &[
             "automation",
             "dates",
             "feeds",
+            "html-tokens",
             "report",
             "meaning",
             "trends",

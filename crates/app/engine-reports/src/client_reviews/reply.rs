@@ -8,6 +8,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use domain::document::client_review::Answer;
 use domain::id::DocumentId;
+use html_tokens::Token;
 use jiff::Timestamp;
 
 const PREFIX: &str = "REF1";
@@ -150,25 +151,10 @@ fn base64_parts(text: &str) -> String {
 }
 
 fn without_markup(html: &str) -> String {
-    let text: Vec<_> = html.split('<').map(|piece| piece.split_once('>').map_or(piece, |(_, text)| text)).collect();
-    let text = text.join(" ");
-    let mut pieces = text.split('&');
-    let mut plain = pieces.next().unwrap_or_default().to_owned();
-    for piece in pieces {
-        let (sign, rest) =
-            piece.split_once(';').and_then(|(name, rest)| Some((entity(name)?, rest))).unwrap_or(('&', piece));
-        plain.push(sign);
-        plain.push_str(rest);
-    }
-    plain
-}
-
-fn entity(name: &str) -> Option<char> {
-    let named = [("amp", '&'), ("lt", '<'), ("gt", '>'), ("quot", '"'), ("nbsp", ' '), ("ldquo", '“'), ("rdquo", '”')];
-    match name.strip_prefix('#') {
-        Some(number) => {
-            char::from_u32(number.strip_prefix('x').map_or(number.parse(), |hex| u32::from_str_radix(hex, 16)).ok()?)
-        }
-        None => named.into_iter().find(|(known, _)| *known == name).map(|(_, sign)| sign),
-    }
+    let pieces = html_tokens::tokens(html.as_bytes()).map(|token| match token {
+        Token::String(text) => String::from_utf8_lossy(&text).into_owned(),
+        Token::Error(_) => String::new(),
+        _ => " ".to_owned(),
+    });
+    pieces.collect()
 }
