@@ -72,6 +72,7 @@ sample-delete = Verlassen und löschen
 about = Über Sendoff
 version = Sendoff { $version }
 licence = Freie Software unter der GNU Affero General Public License, Version 3 oder neuer.
+licences = Lizenzen
 font = Schrift: Inter, unter der SIL Open Font License 1.1.
 quit-hint = Nach dem Beenden veröffentlicht dieser Computer nichts mehr. Bei geschlossenem Fenster schon.
 security = Sicherheit

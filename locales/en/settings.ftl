@@ -78,6 +78,7 @@ about = About
 # $version (String)
 version = Sendoff { $version }
 licence = Free software under the GNU Affero General Public License, version 3 or later.
+licences = Licences
 font = Typeface: Inter, under the SIL Open Font License 1.1.
 quit-hint = If you quit, this computer stops publishing. Closing the window doesn’t stop it.
 security = Security

@@ -72,6 +72,7 @@ sample-delete = Salir y eliminar
 about = Acerca de
 version = Sendoff { $version }
 licence = Software libre bajo la GNU Affero General Public License, versión 3 o posterior.
+licences = Licencias
 font = Tipografía: Inter, bajo la SIL Open Font License 1.1.
 quit-hint = Si sales, este equipo deja de publicar. Cerrar la ventana no lo detiene.
 security = Seguridad

@@ -72,6 +72,7 @@ sample-delete = Quitter et supprimer
 about = À propos
 version = Sendoff { $version }
 licence = Logiciel libre sous licence GNU Affero General Public License, version 3 ou ultérieure.
+licences = Licences
 font = Police : Inter, sous licence SIL Open Font License 1.1.
 quit-hint = Si vous quittez, cet ordinateur ne publie plus. Fermer la fenêtre ne l’arrête pas.
 security = Sécurité

@@ -72,6 +72,7 @@ sample-delete = Sair e excluir
 about = Sobre
 version = Sendoff { $version }
 licence = Software livre sob a GNU Affero General Public License, versão 3 ou posterior.
+licences = Licenças
 font = Fonte: Inter, sob a SIL Open Font License 1.1.
 quit-hint = Se você encerrar, este computador para de publicar. Fechar a janela não o interrompe.
 security = Segurança

@@ -10,7 +10,7 @@ use std::sync::{Arc, Mutex};
 
 use serde_json::{Value, json};
 use testkit::until;
-use testkit::window::Window;
+use testkit::window::{Window, key};
 
 use crate::desk::{Desk, PATIENCE, create_post, inspect};
 
@@ -113,6 +113,11 @@ fn only_a_newer_version_with_a_valid_signature_is_installed_and_not_near_a_deliv
     window.call("finish_welcome", &json!({}));
     window.find("//nav//a[@aria-current='page']");
     window.show("#/settings/about", "#update-step");
+    window.find("//button[@id='licences']").click();
+    window.find("//dialog[@open]//summary[.='Sendoff']").click();
+    window.see("GNU AFFERO GENERAL PUBLIC LICENSE");
+    window.press(&[key::ESCAPE]);
+    window.find("//dialog[@aria-label='Licences' and not(@open)]/..");
     window.see("You’re using Sendoff");
     assert_eq!(releases.served.lock().unwrap().requests, 0, "nothing is requested before the user opts in");
 

@@ -1,7 +1,7 @@
 //! `cargo xtask dist`: the installers of this system, with the command line in them.
 
 use crate::process::{cargo_target, note, output, root, run as execute, step, target};
-use crate::{plugins, prerequisites, shipped, ui};
+use crate::{notices, plugins, prerequisites, shipped, ui};
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 use std::env::consts::EXE_SUFFIX;
@@ -144,9 +144,17 @@ fn update_key(variable: impl Fn(&str) -> Option<String>) -> Result<Option<String
 /// What the bundler needs in addition to `tauri.conf.json`. Sidecars can't be listed there: every build would require them.
 fn configuration(sidecars: &[PathBuf], catalogue: &Path, update_key: Option<&str>) -> Value {
     let interface = catalogue.with_file_name(ui::FOLDER).display().to_string();
-    let resources = json!({ catalogue.display().to_string(): plugins::FOLDER, interface: ui::FOLDER });
-    let bundle =
-        json!({ "externalBin": sidecars, "resources": resources, "createUpdaterArtifacts": update_key.is_some() });
+    let resources =
+        json!({ catalogue.display().to_string(): plugins::FOLDER, interface: ui::FOLDER, "LICENSE": "LICENSE" });
+    // Every installer has the notices among the interface's files. Debian expects them here too.
+    let copyright =
+        json!({ "/usr/share/doc/sendoff/copyright": catalogue.with_file_name(ui::FOLDER).join(notices::FILE) });
+    let bundle = json!({
+        "externalBin": sidecars,
+        "resources": resources,
+        "linux": { "deb": { "files": copyright } },
+        "createUpdaterArtifacts": update_key.is_some(),
+    });
     match update_key {
         Some(key) => json!({ "bundle": bundle, "plugins": { "updater": { "pubkey": key } } }),
         None => json!({ "bundle": bundle }),

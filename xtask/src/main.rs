@@ -15,6 +15,7 @@ mod first_build;
 mod install;
 mod isolation;
 mod manual;
+mod notices;
 mod platforms;
 mod plugins;
 mod prerequisites;
@@ -59,6 +60,8 @@ enum Command {
         #[arg(value_parser = shipped::PROGRAMS)]
         name: String,
     },
+    /// Write the licence and all third-party notices into target/NOTICES.txt
+    Notices,
     /// Build the interface into target/ui-dist
     Ui(UiArgs),
     /// Build the plug-ins that ship with Sendoff into target/plugins/catalogue
@@ -168,6 +171,9 @@ struct BenchArgs {
     /// A switch of persona against a change of screen, with 100,000 posts and 50 personas
     #[arg(long, conflicts_with_all = ["growth", "approvals", "team", "server", "encryption", "plugins"])]
     personas: bool,
+    /// An edit with burned-in subtitles against ffmpeg's own encoding
+    #[arg(long, conflicts_with_all = ["growth", "approvals", "team", "server", "encryption", "plugins", "personas"])]
+    subtitles: bool,
 }
 
 #[derive(Debug, Args)]
@@ -199,6 +205,7 @@ fn main() -> ExitCode {
         Command::Install(args) => install::run(&args),
         Command::Dist(args) => dist::run(&args),
         Command::Program { name } => shipped::build(&name).map(drop),
+        Command::Notices => notices::write(),
         Command::Ui(args) if args.quick => ui::build(ui::Profile::Quick),
         Command::Ui(args) => ui::build(if args.dev { ui::Profile::Dev } else { ui::Profile::Release }),
         Command::Plugins { lint: true } => plugins::lint(),
@@ -220,6 +227,7 @@ fn main() -> ExitCode {
                 (args.encryption, "encryption"),
                 (args.plugins, "plugins"),
                 (args.personas, "personas"),
+                (args.subtitles, "subtitles"),
             ];
             let part = parts.into_iter().find_map(|(wanted, name)| wanted.then_some(name));
             bench::run(args.dev, part)

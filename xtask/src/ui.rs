@@ -102,6 +102,9 @@ pub fn build(profile: Profile) -> Result<()> {
     collect(&glue, Path::new(""), &mut files)?;
     collect(&root().join("ui/assets"), Path::new("assets"), &mut files)?;
     files.extend(crate::manual::for_window()?);
+    let notices =
+        if profile == Profile::Release { crate::notices::complete() } else { crate::notices::for_development() };
+    files.insert(PathBuf::from(crate::notices::FILE), notices?.into_bytes());
     let (html, mut sheet) = one_sheet(&html, |name| {
         fs::read_to_string(root().join("ui").join(name)).with_context(|| format!("ui/index.html names {name}"))
     })?;

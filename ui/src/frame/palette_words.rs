@@ -63,8 +63,10 @@ fn settings(cmd: Cmd, texts: &'static Texts) -> Vec<&'static str> {
         Route::Ai => vec![texts.assistant.key()],
         Route::Data => vec![t.folder(), texts.privacy.retention()],
         Route::Security => vec![texts.encryption.title()],
-        Route::Advanced => vec![texts.hosting.section(), t.server_new(), t.plc(), t.bluesky()],
-        Route::About => vec![texts.updates.daily()],
+        Route::Advanced => {
+            vec![texts.hosting.section(), t.server_new(), t.plc(), t.bluesky(), texts.video_editor.ffmpeg_path()]
+        }
+        Route::About => vec![texts.updates.daily(), t.licences()],
         _ => Vec::new(),
     }
 }

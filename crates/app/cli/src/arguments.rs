@@ -96,6 +96,9 @@ pub enum Task {
         /// The shell to write the script for
         shell: clap_complete::Shell,
     },
+    /// Print Sendoff's licence and the third-party notices
+    #[command(alias = "licenses")]
+    Licences,
     /// Fill an empty profile with sample posts, which are never published
     Demo {
         /// How many posts to create

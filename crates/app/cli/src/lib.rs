@@ -9,6 +9,7 @@ mod describe;
 mod edit;
 mod import;
 mod input;
+mod licences;
 mod mcp;
 mod media;
 mod outcome;
@@ -73,6 +74,7 @@ async fn run(arguments: Arguments) -> Outcome {
         Task::Commands { markdown: true } => Outcome::Reply(reference::markdown()),
         Task::Describe { command } => describe::run(&command),
         Task::Completions { shell } => completions::run(shell),
+        Task::Licences => licences::run(),
         Task::Call { command, request, persona } => {
             call::run(place, ask_passphrase, &command, request.as_deref(), persona.as_deref()).await
         }

@@ -1,6 +1,7 @@
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::licences::LicencesButton;
 use crate::components::{Button, Icon, Look, Notice, NoticeTone};
 use crate::frame::commands::{leave_sample, open_sample, quit};
 use crate::frame::context::{use_frame, use_program};
@@ -106,10 +107,13 @@ pub fn About() -> Html {
     let program = use_program();
     html! {
         <>
-            <div class="setting">
-                <p><b>{ t.settings.version(&program.version) }</b></p>
-                <p class="hint">{ t.settings.licence() }</p>
-                <p class="hint">{ t.settings.font() }</p>
+            <div class="setting across">
+                <div class="grow">
+                    <p><b>{ t.settings.version(&program.version) }</b></p>
+                    <p class="hint">{ t.settings.licence() }</p>
+                    <p class="hint">{ t.settings.font() }</p>
+                </div>
+                <LicencesButton />
             </div>
             <div class="setting across">
                 if is_in_browser() {

@@ -6,6 +6,7 @@ mod choices;
 mod data;
 mod formats;
 mod language;
+mod licences;
 mod person;
 mod publishing;
 mod servers;
@@ -80,6 +81,7 @@ pub fn SettingsScreen(props: &Props) -> Html {
             { section(t.proxy.title(), html! { <crate::screens::proxy::ProxySetting /> }) }
             { section(t.hosting.section(), html! { <hosting::BucketSettings /> }) }
             { section(words.servers(), html! { <Servers {settings} {change} /> }) }
+            { section(t.video_editor.videos(), html! { <crate::screens::video_editor::FfmpegSetting /> }) }
         </> },
         Route::About => html! { <>
             { card(html! { <About /> }) }

@@ -22,7 +22,7 @@ const SCRIPT: &str = "text/javascript; charset=utf-8";
 const ADDED_TO_HEAD: &str = r#"<link rel="icon" href="icon.svg"><script src="bridge.js"></script></head>"#;
 
 pub struct Interface {
-    folder: PathBuf,
+    pub folder: PathBuf,
     policy: HeaderValue,
 }
 
@@ -33,7 +33,7 @@ impl Interface {
             Some(named) => Some(PathBuf::from(named)).filter(is_built).ok_or(
                 "SENDOFF_INTERFACE names a folder without Sendoff's interface. `cargo xtask ui` builds one into target/ui-dist.",
             ),
-            None => beside_the_program().find(is_built).ok_or(
+            None => beside_the_program(FOLDERS).find(is_built).ok_or(
                 "This command line was installed without the interface. Use Sendoff's installer or `cargo xtask install`, \
                  or set SENDOFF_INTERFACE to the folder that `cargo xtask ui` builds. `sendoff serve` publishes without it.",
             ),
@@ -75,10 +75,10 @@ impl Interface {
     }
 }
 
-fn beside_the_program() -> impl Iterator<Item = PathBuf> {
+pub fn beside_the_program<const N: usize>(folders: [&str; N]) -> impl Iterator<Item = PathBuf> {
     // on macOS this is the link itself if the command line was started through one
     let program = std::env::current_exe().and_then(|path| if cfg!(unix) { path.canonicalize() } else { Ok(path) });
-    program.into_iter().flat_map(|program| FOLDERS.map(|folder| program.with_file_name(folder)))
+    program.into_iter().flat_map(move |program| folders.map(|folder| program.with_file_name(folder)))
 }
 
 /// The interface's own names need no escapes, so none is decoded.

@@ -6,7 +6,7 @@
 mod calls;
 mod downloads;
 mod guard;
-mod interface;
+pub mod interface;
 mod links;
 mod notices;
 

@@ -337,6 +337,20 @@ fn processes_that_start_at_once_share_one_profile_one_person_and_one_vault() {
 }
 
 #[test]
+fn licences_prints_the_installed_notices_or_at_least_our_licence() {
+    let interface = tempfile::tempdir().unwrap();
+    let printed = |task| {
+        let output =
+            run(Command::new(env!("CARGO_BIN_EXE_sendoff")).arg(task).env("SENDOFF_INTERFACE", interface.path()));
+        String::from_utf8(output.stdout).unwrap()
+    };
+    assert!(printed("licences").contains("GNU AFFERO GENERAL PUBLIC LICENSE"));
+    std::fs::write(interface.path().join("index.html"), "").unwrap();
+    std::fs::write(interface.path().join("NOTICES.txt"), "Thanks to Ada.").unwrap();
+    assert_eq!(printed("licenses").trim(), "Thanks to Ada.");
+}
+
+#[test]
 fn completions_know_the_tasks_and_the_commands() {
     for shell in ["bash", "zsh", "fish"] {
         let output = run(Command::new(env!("CARGO_BIN_EXE_sendoff")).args(["completions", shell]));

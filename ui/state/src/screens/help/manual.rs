@@ -18,6 +18,12 @@ extern "C" {
     async fn text(this: &Fetched) -> Result<JsValue, JsValue>;
 }
 
+/// Reads one of the interface's own files.
+pub async fn fetch_text(path: &str) -> Option<String> {
+    let response: Fetched = fetch_file(path).await.ok()?.unchecked_into();
+    response.text().await.ok()?.as_string()
+}
+
 #[derive(Debug, PartialEq, Eq)]
 pub struct Manual {
     pub pages: Vec<Page>,
@@ -100,8 +106,7 @@ pub fn picture(path: &str) -> String {
 
 impl Manual {
     pub async fn load() -> Option<Self> {
-        let response: Fetched = fetch_file(PAGES).await.ok()?.unchecked_into();
-        Self::read(&response.text().await.ok()?.as_string()?)
+        Self::read(&fetch_text(PAGES).await?)
     }
 
     fn read(json: &str) -> Option<Self> {
