@@ -52,7 +52,11 @@ pub fn run(release: &mut Release, pds: &Pds, script: &str) -> BTreeMap<String, V
             ["stop_server"] => assert!(server.take().unwrap().end().success()),
             ["stand_in"] => {
                 let socket = TcpListener::bind(("127.0.0.1", release.port())).unwrap();
-                std::thread::spawn(move || answer_once(&socket, Response::new(200, body)));
+                let response = match body {
+                    Value::String(text) => Response::file(text.into_bytes()),
+                    json => Response::new(200, json),
+                };
+                std::thread::spawn(move || answer_once(&socket, response));
             }
             [name, "=", command] => known[name] = call(command),
             [command] => drop(call(command)),
@@ -68,8 +72,15 @@ fn given(release: &Release, pds: &Pds) -> Value {
     let person = BlueskyPerson::new(pds, "harbour");
     let own = format!("127.0.0.1/32:{port}");
     let images = [1, 2, 3].map(|seed| STANDARD.encode(picture::png(160, 120, seed)));
+    let photos = release.path("home/Photos");
+    std::fs::create_dir_all(&photos).unwrap();
+    for (seed, name) in [(4, "IMG_20260301_090000.png"), (5, "IMG_20260308_090000.png")] {
+        std::fs::write(photos.join(name), picture::png(160, 120, seed)).unwrap();
+    }
     json!({
         "server": format!("http://127.0.0.1:{port}"),
+        "topic": format!("http://127.0.0.1:{port}/harbour-7kq2m9xw4tzr8vbn3hd6"),
+        "photo_folder": photos,
         "private_servers": { "team": [own], "bluesky": pds.exceptions() },
         "bluesky": { "url": pds.url, "plc": pds.plc, "handle": person.handle, "password": person.app_password("sendoff") },
         "backup_folder": release.path("backup"),
