@@ -2,6 +2,7 @@
 //! refuses changes nothing.
 
 mod requests;
+mod video_requests;
 mod week_requests;
 
 use std::collections::BTreeSet;

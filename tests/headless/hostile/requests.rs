@@ -450,27 +450,6 @@ impl Scene {
             ("add_photos", json!({ "persona": NOBODY, "paths": ["a.png"], "read": [file] })),
             ("move_photo", json!({ "group": NOBODY, "photo": file, "to": "kept" })),
             ("read_media", json!({ "name": "a.png", "data": picture, "keep_metadata": true })),
-            ("begin_video", json!({ "name": "a.mp4", "bytes": 4, "keep_metadata": true })),
-            ("append_video", json!({ "upload": 1, "offset": 0, "data": "AAAA" })),
-            ("finish_video", json!({ "upload": 1 })),
-            ("abandon_video", json!({ "upload": 1 })),
-            ("encode_video", json!({ "media": file, "room": room, "cut": true })),
-            ("encode_progress", json!({ "media": file })),
-            ("cancel_encode", json!({ "media": file })),
-            ("edit_video", json!({ "media": file, "start_ms": 0, "end_ms": 900, "sentences": [0], "shape": "9:16" })),
-            (
-                "preview_subtitles",
-                json!({ "media": file, "sentences": [{ "start_ms": 0, "end_ms": 900, "text": "T" }] }),
-            ),
-            ("get_subtitles", json!({ "media": file })),
-            ("save_subtitles", json!({ "media": file, "sentences": [{ "start_ms": 0, "end_ms": 9, "text": "A" }] })),
-            ("import_subtitles", json!({ "media": file, "data": "MDowMS4wIC0tPiAwOjAyLjAKUnll" })),
-            ("save_caption_file", json!({ "media": file })),
-            ("transcribe_video", json!({ "media": file, "language": "en" })),
-            ("get_ffmpeg", json!({})),
-            ("set_ffmpeg", json!({ "path": "" })),
-            ("get_video_tools", json!({})),
-            ("change_video_tools", json!({ "whisper_cli": "", "model_file": "" })),
             ("import_attachment", json!({ "name": "a.srt", "data": "MDowMS4wIC0tPiAwOjAyLjAKUnll" })),
             ("export_attachment", json!({ "media": file, "open": false })),
             ("get_video_frame", json!({ "media": file, "at_ms": 0 })),
@@ -593,7 +572,7 @@ impl Scene {
             ),
             ("set_publishing", json!({ "paused": false })),
         ];
-        [requests, super::week_requests::all()].concat()
+        [requests, super::video_requests::all(&json!(file), &room), super::week_requests::all()].concat()
     }
 }
 
