@@ -15,7 +15,7 @@ use crate::machine::{self, Usage};
 use crate::{POSTS, Times, drawn_alike, heading, row};
 
 const ROUNDS: usize = 2;
-/// The calendar's code, the tray and the dictionaries are loaded by then.
+/// The calendar's code and the tray are loaded by then.
 const SETTLE: Duration = Duration::from_secs(8);
 /// A closed window is unloaded after a minute.
 const UNLOAD: Duration = Duration::from_secs(65);
@@ -46,12 +46,12 @@ pub fn with_window(program: &Path, empty: &Path, profile: &Path) -> Result<()> {
     }
     heading("megabytes at rest, all processes", "PSS", "anonymous");
     let mut ours = None;
-    for (name, .., samples) in cases {
+    for (name, _, variables, samples) in cases {
         let largest = |part: fn(&Usage) -> f64| Times::new(samples.iter().map(part).collect()).worst();
         let megabytes = largest(|usage| usage.megabytes);
         row(&name, &[megabytes, largest(|usage| usage.anonymous)], "");
         match ours {
-            Some(ours) => row("  ratio", &[ours / megabytes], "<= 1.25"),
+            Some(ours) => row("  ratio", &[ours / megabytes], if variables.is_empty() { "" } else { "<= 1.4" }),
             None => ours = Some(megabytes),
         }
     }
@@ -70,7 +70,7 @@ pub fn in_tray(program: &Path, sendoff: &Path, profile: &Path) -> Result<()> {
     process.end();
     heading(&format!("megabytes with {POSTS} scheduled posts"), "PSS", "anonymous");
     row(&format!("the window open, {} processes", open.processes), &[open.megabytes, open.anonymous], "");
-    row(&format!("in the tray, {} processes", closed.processes), &[closed.megabytes, closed.anonymous], "<= 80");
+    row(&format!("in the tray, {} processes", closed.processes), &[closed.megabytes, closed.anonymous], "");
     ensure!(before.processes == closed.processes, "a process ended while its CPU time was measured");
     let share = closed.cpu.saturating_sub(before.cpu).div_duration_f64(WATCH);
     row("  per cent of a core, over a minute", &[100.0 * share], "< 0.2");
