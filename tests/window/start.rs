@@ -12,7 +12,7 @@ use crate::desk::{Desk, PATIENCE, add_manual, create_post};
 /// The calls that the first screen waits for.
 const FIRST: [&str; 5] = ["get_program", "get_teams", "get_today", "list_accounts", "list_personas"];
 /// The other commands that it may call, without waiting for them.
-const OTHERS_MAX: usize = 9;
+const OTHERS_MAX: usize = 2;
 /// These follow the start, so a slow test would see them: the event stream, and the month that is loaded at rest.
 const LATER: [&str; 2] = ["next_events", "get_calendar"];
 
@@ -25,23 +25,28 @@ fn today_needs_five_calls_and_one_file_of_code() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open_past_welcome();
     create_post(&window, "Rye is back", &[add_manual(&window, "linkedin", "bakery")]);
-    // nothing else is ever answered
+    // nothing else is ever answered, and a key comes as soon as Today is in the page
     let source = format!(
         "const pass = fetch; globalThis.called = []; \
          globalThis.fetch = (url, ...rest) => {{ \
            const name = `${{url}}`.split('/call/')[1]; \
            if (name) called.push(name); \
-           return (name ? !{}.includes(name) : /(split|chunk)_\\w+\\.wasm/.test(url)) ? new Promise(() => {{}}) : pass(url, ...rest) }}",
+           return (name ? !{}.includes(name) : /(split|chunk)_\\w+\\.wasm/.test(url)) ? new Promise(() => {{}}) : pass(url, ...rest) }}; \
+         new MutationObserver(() => {{ \
+           const key = new KeyboardEvent('keydown', {{ key: 'j', code: 'KeyJ', bubbles: true, cancelable: true }}); \
+           if (document.querySelector('.today .post-link')) globalThis.tookKey ??= !document.body.dispatchEvent(key) \
+         }}).observe(document, {{ childList: true, subtree: true }})",
         json!(FIRST)
     );
     window.devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }));
     window.devtools("Page.reload", &json!({}));
 
     let called = until("Today is shown", PATIENCE, || {
-        let code = "return document.querySelector('.today .post-link') && globalThis.called?.includes('list_uploads') && called";
+        let code = "return document.querySelector('.today .post-link') && globalThis.called?.includes('get_thumbnails') && called";
         Some(window.script(code, &[])).filter(Value::is_array)
     });
     window.see("Rye is back");
+    assert_eq!(window.script("return tookKey", &[]), true);
     assert_eq!(window.script("return document.querySelectorAll('.skeleton').length", &[]), 0);
     let (first, others): (Vec<String>, Vec<String>) = texts(called)
         .into_iter()

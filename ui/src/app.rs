@@ -25,7 +25,8 @@ const TICK_MS: u32 = 20_000;
 
 #[component]
 pub fn App() -> Html {
-    use_effect_with((), |()| {
+    // before the frame adds its own listeners
+    use_memo((), |()| {
         platform::keep_links_inside();
         platform::expose_render_count();
         if !is_in_browser() {

@@ -15,14 +15,14 @@ use yew::prelude::*;
 use yew_router::Routable;
 
 use crate::components::ErrorPanel;
+use crate::parts::Group;
 pub use crate::parts::Part;
-use crate::parts::{self, Group};
 use crate::platform;
 use crate::route::Route;
 use crate::state::browser::is_in_browser;
 
 /// The rest of Today waits this long for the first screen.
-const REST_OF_TODAY_MS: u32 = 100;
+const REST_OF_TODAY_MS: u32 = 20;
 /// What is loaded ahead waits this long, so that what the user asked for comes first.
 const AHEAD_MS: u32 = 500;
 
@@ -47,6 +47,7 @@ async fn load(group: Group) -> bool {
     let is_there = group.fetch().await.is_ok();
     if is_there && !is_loaded(group) {
         LOADED.with_borrow_mut(|loaded| loaded.push(group));
+        group.draw(Part::Deferred);
         platform::mark(&format!("loaded {}", group.name()));
     }
     is_there
@@ -150,7 +151,7 @@ pub fn Later(props: &LaterProps) -> Html {
             });
         }
     });
-    match is_there.then(|| parts::draw(props.part.clone())).flatten() {
+    match is_there.then(|| group.draw(props.part.clone())).flatten() {
         Some(drawn) => drawn,
         None if has_failed && props.wanted => {
             let error = Rc::new(ApiError::new(Code::Internal, "Part of the window failed to load."));

@@ -2,6 +2,7 @@
 
 mod app;
 mod components;
+mod deferred;
 mod events;
 mod frame;
 mod later;
@@ -28,7 +29,6 @@ const TOGETHER_MS: u32 = 150;
 fn main() {
     platform::mend_faults();
     files::catch_other_drops();
-    i18n::preload();
     frame::unload::set_up();
     // not the body itself: its other child is the frame through which every call of the program goes
     let place = web_sys::window().and_then(|window| window.document()?.get_element_by_id("app"));
@@ -38,9 +38,10 @@ fn main() {
             yew::Renderer::<app::App>::with_root(place).render();
         }
     };
-    // the shell's `ahead.rs` has answered exactly these
     let missing = Rc::new(Cell::new(0));
     let first = First { missing, draw: Rc::new(draw.clone()) };
+    i18n::preload_then(first.wait());
+    // the shell's `ahead.rs` has answered exactly these
     first.ask(&GetProgram {});
     first.ask(&ListPersonas {});
     first.ask(&GetToday {});
@@ -57,13 +58,18 @@ struct First {
 
 impl First {
     fn ask<C: Command>(&self, question: &C) {
+        backend::prefetch(question, self.wait());
+    }
+
+    /// The first screen waits until the result is called.
+    fn wait(&self) -> impl FnOnce() + use<> {
         let (missing, draw) = (self.missing.clone(), self.draw.clone());
         missing.set(missing.get() + 1);
-        backend::prefetch(question, move || {
+        move || {
             missing.set(missing.get().saturating_sub(1));
             if missing.get() == 0 {
                 draw();
             }
-        });
+        }
     }
 }

@@ -3,18 +3,23 @@
 //! A screen that is named anywhere in the frame or on Today ends up in the first file.
 
 use std::pin::pin;
+use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
 
-use domain::id::PostId;
+use contract::ApiError;
+use domain::id::{JobId, MediaId, PostId};
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 use yew::prelude::*;
 
 use crate::backend::PersonaScope;
+use crate::components::{JobLogDialog, Picture, RemoteWarnings};
 use crate::frame::context::Offers;
+use crate::frame::persona_switcher::{FailedElsewhere, NewPersona, PersonaFinder};
 use crate::frame::{DialogsProps, Palette, Shortcuts};
+use crate::i18n::Texts;
 use crate::route::Route;
 use crate::screens;
-use crate::screens::backup::{BackupNotice, BackupsDialog};
+use crate::screens::backup::BackupsDialog;
 use crate::screens::compose::Host;
 use crate::screens::contacts::ContactsDialog;
 use crate::screens::export::{EverythingDialog, ExportDialog};
@@ -39,8 +44,19 @@ pub enum Part {
     /// Creates the vault, then calls back.
     VaultSetup(Callback<()>),
     StartError(StartErrorProps),
-    /// Nothing, unless the world changed a time.
-    ZoneChanges,
+    /// Draws nothing, and supplies what [`crate::deferred`] waits for.
+    Deferred,
+    ErrorText(&'static Texts, Rc<ApiError>),
+    Logo(MediaId),
+    RemoteWarnings,
+    FailedElsewhere,
+    /// What adds a persona, and what closes the list.
+    PersonaFinder(Option<Callback<()>>, Callback<()>),
+    NewPersona(Callback<()>),
+    JobLog(Option<JobId>, Callback<()>),
+    DesignButton(MediaId),
+    Backups(Callback<()>),
+    Today(screens::today::Rest),
     Recommendations,
     /// Nothing, unless planned drafts wait for a review.
     PlannedWeek,
@@ -52,12 +68,8 @@ pub enum Part {
     Palette(bool, Callback<()>, Offers),
     /// Offers "Plan my week" in the palette.
     PlanWeekCommand,
-    /// Nothing, unless an upcoming post contradicts the facts.
-    OutdatedPosts,
     /// Whether the chat panel is open, and what closes it.
     Ask(bool, Callback<()>),
-    /// Nothing, unless the server of the open organisation refused something.
-    Attention,
     /// Nothing, unless a rule has something for Today.
     Automations,
     /// Closed until somebody opens one.
@@ -95,12 +107,12 @@ macro_rules! groups {
                     $(Self::$group => $module::fetch().await,)+
                 }
             }
-        }
 
-        /// `None` until the part's group has been fetched.
-        pub fn draw(part: Part) -> Option<Html> {
-            match Group::of(&part) {
-                $(Group::$group => at_once($module::draw(part)),)+
+            /// Draws a part of this group, or of one that it builds on. `None` until the group has been fetched.
+            pub fn draw(self, part: Part) -> Option<Html> {
+                match self {
+                    $(Self::$group => at_once($module::draw(part)),)+
+                }
             }
         }
 
@@ -138,18 +150,25 @@ fn nothing(_: Part) -> Html {
 
 groups! {
     Today in today on nothing {
-        Part::Attention => html! {
-            <><screens::today::FailingJobs /><BackupNotice /><screens::alarms::PhoneProblem /><screens::plan::PlanNotice /><screens::team::AttentionCard /></>
+        Part::Deferred => {
+            crate::deferred::supply();
+            Html::default()
         },
+        Part::ErrorText(texts, error) => html! { { texts.error(&error) } },
+        Part::Logo(media) => html! { <Picture {media} alt="" /> },
+        Part::RemoteWarnings => html! { <RemoteWarnings /> },
+        Part::FailedElsewhere => html! { <FailedElsewhere /> },
+        Part::PersonaFinder(onadd, onclose) => html! { <PersonaFinder {onadd} {onclose} /> },
+        Part::NewPersona(onclose) => html! { <NewPersona {onclose} /> },
+        Part::JobLog(job, onclose) => html! { <JobLogDialog {job} {onclose} /> },
+        Part::Today(rest) => rest.draw(),
         Part::Automations => html! { <screens::automations::AutomationsToday /> },
-        Part::ZoneChanges => html! { <screens::zones::ZoneChanges /> },
         Part::Recommendations => html! { <screens::recommendations::Recommendations /> },
         Part::ClientReviews => html! { <screens::client_review::ClientReviews /> },
         Part::WeeklyQuestions => html! { <screens::questions::WeeklyQuestions /> },
         Part::PlannedWeek => html! { <screens::week_plan::PlannedWeek /> },
         Part::Palette(open, onclose, offers) => html! { <Palette {open} {onclose} {offers} /> },
         Part::PlanWeekCommand => html! { <screens::week_plan::PlanWeekCommand /> },
-        Part::OutdatedPosts => html! { <screens::facts::OutdatedPosts /> },
         // the frame draws these itself
         Part::Screen(Route::Today | Route::Welcome | Route::Nowhere) => Html::default(),
     }
@@ -175,6 +194,7 @@ groups! {
     }
     Compose in compose on calendar {
         Part::Editor(post, host) => html! { <screens::compose::HostedEditor {post} {host} /> },
+        Part::DesignButton(media) => html! { <screens::cards::DesignButton {media} /> },
         Part::RefusedComment(job) => html! { <crate::components::RefusedComment job={*job} /> },
         Part::Screen(Route::Compose) => html! { <screens::compose::ComposeScreen /> },
         Part::Screen(Route::Post { post }) => html! { <screens::compose::ComposeScreen post={Some(post)} /> },
@@ -215,6 +235,7 @@ groups! {
     Dialogs in dialogs on compose {
         Part::Screen(Route::Help) => html! { <screens::help::HelpScreen /> },
         Part::Ask(open, onclose) => html! { <screens::ask::AskPanel {open} {onclose} /> },
+        Part::Backups(onclose) => html! { <BackupsDialog {onclose} /> },
         Part::Dialogs(props) => html! { <Dialogs ..*props /> },
     }
 }

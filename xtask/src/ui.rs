@@ -45,8 +45,8 @@ impl Profile {
     /// The most that the first WASM file may have, in kB. Every start reads and compiles all of it (ADR 200).
     fn first_file_max(self) -> Option<usize> {
         match self {
-            Self::Release => Some(3_350),
-            Self::Quick => Some(6_300),
+            Self::Release => Some(2_950),
+            Self::Quick => Some(5_100),
             Self::Dev => None,
         }
     }

@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use super::network_icon::logo;
 use crate::backend::{call, use_query_if};
+use crate::deferred::use_deferred;
 
 #[derive(Properties, PartialEq)]
 pub struct AvatarProps {
@@ -36,7 +37,7 @@ thread_local! {
 /// The stored picture of an account. All who ask share one query, and pictures that are due are downloaded meanwhile.
 #[hook]
 pub fn use_avatar(account: Option<AccountId>) -> Option<pictures::Avatar> {
-    let query = use_query_if(account.map(|_| ListAvatars {}));
+    let query = use_deferred(account.map(|_| ListAvatars {}));
     // with the count, so that an account that was connected during a download gets its turn
     let due = query.data.as_ref().filter(|all| all.due).map(|all| all.avatars.len());
     use_effect_with(due, |due| {

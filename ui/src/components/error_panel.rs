@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use super::{Button, Glyph, Icon, To};
 use crate::i18n::use_texts;
+use crate::later::{Later, Part};
 use crate::route::Route;
 
 #[derive(Properties, PartialEq)]
@@ -24,7 +25,7 @@ pub fn ErrorPanel(props: &ErrorPanelProps) -> Html {
         <div class="empty error-panel" role="alert">
             <span class="empty-mark bad"><Glyph icon={Icon::Warning} /></span>
             <h2>{ t.error_title(error.code) }</h2>
-            <p>{ t.error(error) }</p>
+            <p><Later wanted=false part={Part::ErrorText(t, error.clone())} meanwhile={html! { { error.message.clone() } }} /></p>
             if error.code == Code::VaultLocked { <To route={Route::Vault} class="btn go">{ t.frame.vault_open() }</To> }
             <Button icon={Icon::Refresh} busy={props.busy} onclick={props.retry.reform(|_| ())}>{ t.frame.retry() }</Button>
             if let Some(detail) = &error.detail {

@@ -67,6 +67,9 @@ pub fn MarkAsPosted(props: &Props) -> Html {
             onclose.emit(());
         });
     }
+    if !props.open {
+        return Html::default();
+    }
     let oninput = {
         let (url, refusal) = (url.setter(), refusal.setter());
         Callback::from(move |text: String| {
@@ -94,7 +97,7 @@ pub fn MarkAsPosted(props: &Props) -> Html {
                     }
                     // the engine writes these in the user's language
                     Err(error) if error.code == Code::BadRequest => refusal.set(Some(error.message.into())),
-                    Err(error) => refusal.set(Some(t.error(&error).into())),
+                    Err(error) => refusal.set(Some(crate::deferred::error_text(t, &error).into())),
                 }
             });
         })
@@ -120,7 +123,7 @@ pub fn MarkAsPosted(props: &Props) -> Html {
     };
     let id = format!("there-{}", job.id);
     html! {
-        <Dialog open={props.open} {title} onclose={props.onclose.clone()} {footer}>
+        <Dialog open=true {title} onclose={props.onclose.clone()} {footer}>
             if !adds_link { <p>{ text }</p> }
             <Field id={id.clone()} {label} {hint} optional={!adds_link} error={(*refusal).clone()}>
                 <TextInput {id} kind="url" value={(*url).clone()} {oninput} wrong={refusal.is_some()} autofocus=true onenter={confirm} />

@@ -6,16 +6,16 @@ use domain::plan::{Feature, Need, decide};
 use yew::prelude::*;
 
 use super::context::use_frame;
-use crate::backend::use_query_if;
-use crate::components::Picture;
+use crate::deferred::use_deferred;
+use crate::later::{Later, Part};
 use crate::platform::set_property;
 
 /// Blank outside an organisation, and if its plan has no branding.
 #[hook]
 pub fn use_brand(in_team: bool) -> Brand {
     let (_, clock, _) = use_frame();
-    let brand = use_query_if(in_team.then_some(GetBrand {})).data.filter(|brand| in_team && !brand.is_blank());
-    let subscription = use_query_if(brand.is_some().then_some(GetSubscription {})).data;
+    let brand = use_deferred(in_team.then_some(GetBrand {})).data.filter(|brand| in_team && !brand.is_blank());
+    let subscription = use_deferred(brand.is_some().then_some(GetSubscription {})).data;
     let plan = decide(subscription.as_deref().and_then(Option::as_ref), clock.now, Need::Feature(Feature::Branding));
     brand.filter(|_| plan.is_ok()).as_deref().cloned().unwrap_or_default()
 }
@@ -40,7 +40,7 @@ pub fn BrandMark(props: &Props) -> Html {
     });
     html! {
         <b ref={node} aria-hidden="true" data-letter={brand.logo.is_none().then(|| letter.clone())}>
-            if let Some(media) = brand.logo { <Picture {media} alt="" /> }
+            if let Some(media) = brand.logo { <Later wanted=false part={Part::Logo(media)} /> }
         </b>
     }
 }

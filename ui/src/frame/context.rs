@@ -129,7 +129,7 @@ impl Toaster {
 
     /// What went wrong and what to do; stays until it is closed or the screen is left.
     pub fn fail(&self, error: &ApiError) {
-        let text = self.texts.error(error);
+        let text = crate::deferred::error_text(self.texts, error);
         self.toasts.dispatch(Action::Fail { text, detail: error.detail.clone(), now: platform::now_ms() });
     }
 

@@ -17,11 +17,9 @@ use crate::{later, platform};
 /// Runs the offered commands by their keys.
 #[hook]
 pub fn use_keyboard(offers: Offers) {
-    use_effect_with((), |()| {
-        let listeners = (type_ahead::listen(), undo::listen());
-        move || drop(listeners)
-    });
-    use_effect_with(offers, |offers| {
+    // not in effects: Yew runs those after the first screen is shown, and a key that came in between would be lost
+    use_memo((), |()| (type_ahead::listen(), undo::listen()));
+    use_memo(offers, |offers| {
         let offers = offers.clone();
         let keyboard = RefCell::new(Keyboard::default());
         let mac = platform::is_mac();
@@ -83,6 +81,7 @@ pub fn use_keyboard(offers: Offers) {
                 }
             })
         });
-        move || drop(listener)
+        platform::mark("keys");
+        listener
     });
 }

@@ -8,8 +8,8 @@ use yew_router::prelude::*;
 use super::context::use_program;
 use super::simple_view::use_simple_view;
 use super::team::{is_machine, use_has_chains, use_may, use_team};
-use crate::backend::use_query_if;
 use crate::components::To;
+use crate::deferred::use_deferred;
 use crate::i18n::use_texts;
 use crate::route::Route;
 use crate::screen::{Entry, Place, Workspace};
@@ -39,7 +39,7 @@ pub fn Tabs(props: &TabsProps) -> Html {
     let tabs =
         Entry::offered(workspace).filter(|(route, entry)| *route == section || entry.place == Place::Tab(section));
     let may_hide = use_simple_view().is_some() && section == Route::Personas && props.current != Route::Audiences;
-    let has_audiences = use_query_if(may_hide.then_some(ListAudiences {})).data.is_some_and(|all| !all.is_empty());
+    let has_audiences = use_deferred(may_hide.then_some(ListAudiences {})).data.is_some_and(|all| !all.is_empty());
     let tabs = tabs.filter(|(route, _)| *route != Route::Audiences || !may_hide || has_audiences);
     let links = tabs.map(|(route, entry)| {
         html! { <To key={route.to_path()} {route} here={route == props.current.tab()}>{ (entry.label)(t) }</To> }

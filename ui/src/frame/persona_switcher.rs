@@ -13,9 +13,10 @@ use super::dialogs::use_door;
 use super::persona::{name_of, use_persona, use_switch};
 use super::simple_view::use_simple_view;
 use super::team::use_team;
-use crate::backend::{call, use_action, use_query, use_query_for, use_query_if};
+use crate::backend::{call, use_action, use_query, use_query_for};
 use crate::components::{Button, Dialog, Field, Finder, Found, Glyph, Group, Icon, Look, TextInput, persona_choices};
 use crate::i18n::use_texts;
+use crate::later::{Later, Part};
 use crate::route::{Route, use_go};
 use crate::state::keys::Cmd;
 
@@ -33,7 +34,6 @@ pub fn PersonaSwitcher(props: &Props) -> Html {
     let t = &texts.switcher;
     let (chosen, switch, list, adding) = (use_persona(), use_switch(), use_door(), use_door());
     let personas = use_query(ListPersonas {}).data.unwrap_or_default();
-    let summaries = use_query_if(list.is_open.then_some(ListPersonaSummaries {})).data.unwrap_or_default();
     let may_add = use_team().is_none_or(|team| team.role.may_manage_personas());
     let is_simple = use_simple_view().is_some();
     let is_shown = !personas.is_empty() || (may_add && !is_simple);
@@ -53,21 +53,6 @@ pub fn PersonaSwitcher(props: &Props) -> Html {
         return Html::default();
     }
 
-    let groups = || {
-        let mut found = persona_choices(&personas, Some(chosen.as_slice()), t.all(), texts);
-        for summary in summaries.iter().filter(|summary| summary.failed > 0) {
-            if let Some(choice) = found.iter_mut().find(|choice| choice.key.parse().ok() == Some(summary.persona)) {
-                choice.sign = html! { <><span class="badge bad trailing">{ t.failed(summary.failed) }</span>{ choice.sign.clone() }</> };
-            }
-        }
-        if may_add {
-            let sign = html! { <Glyph icon={Icon::Plus} /> };
-            found.push(Found { key: ADD.into(), text: texts.personas.add().into(), note: "".into(), sign });
-        }
-        vec![Group { name: texts.frame.personas().into(), found }]
-    };
-    let add = adding.open;
-    let onchoose = move |key: AttrValue| if key == ADD { add.emit(()) } else { switch.emit(key.parse().ok()) };
     let name = name_of(chosen, &personas, texts);
     let color = personas.iter().find(|view| Some(view.persona.id) == chosen).map(|view| view.persona.text.color);
     html! {
@@ -80,20 +65,49 @@ pub fn PersonaSwitcher(props: &Props) -> Html {
                     <Glyph icon={Icon::Personas} />
                 }
                 <bdi class={if props.collapsed { "visually-hidden" } else { "cut grow" }}>{ name }</bdi>
-                if chosen.is_some() { <FailedElsewhere /> }
+                if chosen.is_some() { <Later wanted=false part={Part::FailedElsewhere} /> }
                 if !props.collapsed { <Glyph icon={Icon::Down} /> }
             </button>
             if list.is_open {
-                <Finder light=true title={t.command()} hint={t.search()} nothing={t.no_match()} groups={groups()} {onchoose} onclose={list.close} />
+                <Later part={Part::PersonaFinder(may_add.then_some(adding.open), list.close)} />
             }
-            if adding.is_open { <NewPersona onclose={adding.close} /> }
+            if adding.is_open { <Later part={Part::NewPersona(adding.close)} /> }
         </div>
     }
 }
 
+#[derive(Properties, PartialEq)]
+pub struct FinderProps {
+    /// `None` if the user may not add a persona.
+    pub onadd: Option<Callback<()>>,
+    pub onclose: Callback<()>,
+}
+
+#[component]
+pub fn PersonaFinder(props: &FinderProps) -> Html {
+    let (texts, chosen, switch) = (use_texts(), use_persona(), use_switch());
+    let t = &texts.switcher;
+    let personas = use_query(ListPersonas {}).data.unwrap_or_default();
+    let summaries = use_query(ListPersonaSummaries {}).data.unwrap_or_default();
+    let mut found = persona_choices(&personas, Some(chosen.as_slice()), t.all(), texts);
+    for summary in summaries.iter().filter(|summary| summary.failed > 0) {
+        if let Some(choice) = found.iter_mut().find(|choice| choice.key.parse().ok() == Some(summary.persona)) {
+            choice.sign = html! { <><span class="badge bad trailing">{ t.failed(summary.failed) }</span>{ choice.sign.clone() }</> };
+        }
+    }
+    if props.onadd.is_some() {
+        let sign = html! { <Glyph icon={Icon::Plus} /> };
+        found.push(Found { key: ADD.into(), text: texts.personas.add().into(), note: "".into(), sign });
+    }
+    let groups = vec![Group { name: texts.frame.personas().into(), found }];
+    let add = props.onadd.clone().unwrap_or_default();
+    let onchoose = move |key: AttrValue| if key == ADD { add.emit(()) } else { switch.emit(key.parse().ok()) };
+    html! { <Finder light=true title={t.command()} hint={t.search()} nothing={t.no_match()} {groups} {onchoose} onclose={props.onclose.clone()} /> }
+}
+
 /// Counts the failed posts that the chosen persona hides, including those of no persona.
 #[component]
-fn FailedElsewhere() -> Html {
+pub fn FailedElsewhere() -> Html {
     const FAILED: [PostStatus; 3] = [PostStatus::Failed, PostStatus::Missed, PostStatus::Unsure];
     let t = &use_texts().switcher;
     let [all, shown] = [use_query_for(None, CountPosts {}), use_query(CountPosts {})]
@@ -105,13 +119,13 @@ fn FailedElsewhere() -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct NewProps {
-    onclose: Callback<()>,
+pub struct NewProps {
+    pub onclose: Callback<()>,
 }
 
 /// Asks for a name, then chooses the new persona and opens its page.
 #[component]
-fn NewPersona(props: &NewProps) -> Html {
+pub fn NewPersona(props: &NewProps) -> Html {
     let texts = use_texts();
     let (name, action, switch, go) = (use_state_eq(String::new), use_action(), use_switch(), use_go());
     let before = use_query(ListPersonas {}).data.unwrap_or_default();

@@ -45,6 +45,7 @@ pub fn Shell(props: &ShellProps) -> Html {
     let offers = use_memo((), |()| Offers::default());
     let toaster = Toaster { toasts: toasts.dispatcher(), texts: t };
     let offers = (*offers).clone();
+    use_memo(toaster.clone(), |toaster| super::paste::refuse_long_texts(toaster.clone()));
     use_keyboard(offers.clone());
     use_focus_kept();
     use_loading_ahead();
@@ -234,7 +235,7 @@ fn Frame(props: &FrameProps) -> Html {
             <RouteEffects />
             <div class={classes!("app", narrow.then_some("narrow"), collapsed.then_some("collapsed"), chat.is_open.then_some("with-ask"))}>
                 <Sidebar {collapsed} {toggle} {ask} asking={chat.is_open} />
-                <main class="main" id="screen" tabindex="-1"><crate::components::RemoteWarnings /><Routes /></main>
+                <main class="main" id="screen" tabindex="-1"><Later wanted=false part={Part::RemoteWarnings} /><Routes /></main>
                 <Later wanted={chat.is_open} part={Part::Ask(chat.is_open, chat.close)} />
             </div>
             <super::retained::RetainedHost />

@@ -10,8 +10,8 @@ use super::stay_awake::StayAwakeLine;
 use super::switcher::Switcher;
 use super::sync_chip::SyncChip;
 use super::team::use_to_approve;
-use crate::backend::use_query;
 use crate::components::{Glyph, Icon, IconButton, Keys, To, use_wide};
+use crate::deferred::use_deferred;
 use crate::i18n::{Texts, use_texts};
 use crate::platform;
 use crate::route::{Route, use_go};
@@ -35,7 +35,7 @@ pub fn Sidebar(props: &SidebarProps) -> Html {
     let current = use_route::<Route>().unwrap_or(Route::Today).section();
     let go = use_go();
     let waiting = use_to_approve().count;
-    let unread = use_query(GetInboxSummary {}).data.map_or(0, |inbox| inbox.badge);
+    let unread = use_deferred(Some(GetInboxSummary {})).data.map_or(0, |inbox| inbox.badge);
     let badge = |to: Route| match to {
         Route::Approvals if waiting > 0 => Some((waiting.to_string(), t.approvals.waits_for_me(waiting))),
         Route::Inbox if unread > 0 => Some((t.inbox.capped(unread), t.inbox.badge_count(unread))),

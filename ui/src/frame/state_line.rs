@@ -9,6 +9,7 @@ use super::context::{use_frame, use_program};
 use super::writing::use_unsaved;
 use crate::backend::use_query;
 use crate::components::To;
+use crate::deferred::use_deferred;
 use crate::route::{Route, use_go};
 
 /// How the program is doing, in one line at the lower end of the sidebar: what is unusual is said first.
@@ -26,7 +27,7 @@ pub fn StateLine() -> Html {
     // with only logins in the system keyring, losing the key means no more than reconnecting
     let needs_recovery_key = super::team::use_team().is_some() || program.passphrase || program.encrypted;
     let is_in_use = use_query(ListAccounts {}).data.is_some_and(|accounts| !accounts.is_empty());
-    let is_moving = use_query(GetMachines {}).data.is_some_and(|known| known.moving.is_some());
+    let is_moving = use_deferred(Some(GetMachines {})).data.is_some_and(|known| known.moving.is_some());
     let (tone, text, action) = match &program.publishing {
         // nothing typed is ever lost, and nothing is said to be saved that is not
         _ if unsaved > 0 => ("bad", t.compose.unsaved(unsaved), None),

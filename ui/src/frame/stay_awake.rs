@@ -2,14 +2,14 @@ use contract::stay_awake::{AwakeState, GetStayAwake};
 use yew::prelude::*;
 
 use super::context::use_frame;
-use crate::backend::use_query;
+use crate::deferred::use_deferred;
 
 /// A line at the foot of the sidebar while a post keeps this computer awake, or should and can't.
 #[component]
 pub fn StayAwakeLine() -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.stay_awake;
-    let is_refused = match use_query(GetStayAwake {}).data.map(|status| status.state) {
+    let is_refused = match use_deferred(Some(GetStayAwake {})).data.map(|status| status.state) {
         None | Some(AwakeState::Idle) => return Html::default(),
         Some(state) => state == AwakeState::Refused,
     };

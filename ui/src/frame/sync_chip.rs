@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::context::{Offers, use_frame};
 use super::standing::standing;
 use super::team::use_team;
-use crate::backend::use_query_if;
+use crate::deferred::use_deferred;
 use crate::state::keys::Cmd;
 
 /// A change that reaches the server within this time is no news, in milliseconds.
@@ -35,7 +35,7 @@ pub fn SyncChip() -> Html {
     let offers = use_context::<Offers>().unwrap_or_default();
     // the line of the team comes with changes of teams, the team itself with those of posts too, which are what waits
     let line = use_team().filter(|team| !team.is_sample());
-    let team = use_query_if(line.as_ref().map(|_| GetTeam {})).data;
+    let team = use_deferred(line.as_ref().map(|_| GetTeam {})).data;
     let now = team.as_deref().and_then(Option::as_ref).map(|team| Seen {
         sync: team.sync,
         waiting: team.waiting_count,

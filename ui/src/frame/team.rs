@@ -17,7 +17,8 @@ use yew::prelude::*;
 
 use super::context::Toaster;
 use super::writing;
-use crate::backend::{call, reset, use_query, use_query_if};
+use crate::backend::{call, reset, use_query};
+use crate::deferred::use_deferred;
 use crate::route::Route;
 
 /// How often the desk is looked at while its last words are being stored, and how many times, in all two seconds.
@@ -38,7 +39,7 @@ pub fn is_machine(server: &str) -> bool {
 /// As [`host`], but a paired machine is named by its address.
 #[hook]
 pub fn use_host(server: &str) -> String {
-    let known = use_query_if(is_machine(server).then_some(GetMachines {})).data.unwrap_or_default();
+    let known = use_deferred(is_machine(server).then_some(GetMachines {})).data.unwrap_or_default();
     let machine = known.machines.iter().find(|machine| machine.server == server);
     machine.map_or(host(server), |machine| &machine.address).to_owned()
 }
@@ -91,7 +92,7 @@ pub fn use_farewell(toaster: &Toaster, go: &Callback<Route>) {
 #[hook]
 pub fn use_has_chains() -> bool {
     let in_team = use_team().is_some();
-    let chains = use_query_if(in_team.then_some(ListChains {})).data;
+    let chains = use_deferred(in_team.then_some(ListChains {})).data;
     in_team && chains.is_some_and(|known| !known.chains.is_empty())
 }
 
@@ -99,14 +100,14 @@ pub fn use_has_chains() -> bool {
 #[hook]
 pub fn use_to_approve() -> Rc<ToApprove> {
     let has_chains = use_has_chains();
-    use_query_if(has_chains.then_some(GetToApprove {})).data.unwrap_or_default()
+    use_deferred(has_chains.then_some(GetToApprove {})).data.unwrap_or_default()
 }
 
 /// The open organisation with its members; `None` where there is none, or it is not known yet.
 #[hook]
 pub fn use_open_team() -> Option<Rc<Option<Team>>> {
     let in_team = use_team().is_some();
-    use_query_if(in_team.then_some(GetTeam {})).data.filter(|team| in_team && team.is_some())
+    use_deferred(in_team.then_some(GetTeam {})).data.filter(|team| in_team && team.is_some())
 }
 
 /// Whether the role of whoever looks lets them do this; alone everybody may.
@@ -127,7 +128,7 @@ pub fn use_reads_only(persona: Option<PersonaId>) -> bool {
 #[hook]
 pub fn use_read_only_personas() -> Option<Callback<PersonaId, bool>> {
     let in_team = use_team().is_some();
-    let query = use_query_if(in_team.then_some(GetTeam {}));
+    let query = use_deferred(in_team.then_some(GetTeam {}));
     let is_known = !in_team || query.data.is_some() || query.error.is_some();
     let team = query.data.filter(|_| in_team);
     let reads_only =

@@ -20,6 +20,7 @@ use crate::backend::{Action, use_query};
 use crate::components::{Button, Look, Notice, NoticeTone};
 use crate::frame::context::use_frame;
 use crate::i18n::Texts;
+use crate::later::{Later, Part};
 use crate::screens::settings::{AddServer, use_settings};
 
 #[derive(Properties, PartialEq)]
@@ -110,7 +111,7 @@ pub fn BackupNotice() -> Html {
             <RepairNotice />
             // Today's margins would move a dialog off centre
             if *reviewing { <div><ReviewDialog onclose={review.reform(|()| false)} /></div> }
-            if *managing { <div><BackupsDialog onclose={manage.reform(|()| false)} /></div> }
+            if *managing { <div><Later part={Part::Backups(manage.reform(|()| false))} /></div> }
         </>
     }
 }

@@ -20,6 +20,7 @@ use crate::frame::context::{Bound, Toaster, use_commands, use_frame};
 use crate::frame::persona::use_persona;
 use crate::frame::team::use_may;
 use crate::i18n::Texts;
+use crate::later::{Later, Part};
 use crate::state::keys::Cmd;
 
 const SHOWN_FIRST: usize = 3;
@@ -128,7 +129,7 @@ pub fn OutdatedCards() -> Html {
             <li class="outdated-card" key={one.media.to_string()}>
                 <Picture media={one.media} alt={one.title.clone()} size={ImageSize::Thumb} />
                 <div class="grow">{ contradictions(&one.contradictions, texts) }</div>
-                <DesignButton media={one.media} />
+                <Later part={Part::DesignButton(one.media)} />
             </li>
         }
     });

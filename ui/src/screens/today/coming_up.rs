@@ -17,7 +17,7 @@ use crate::state::month::moved;
 const DAYS: i32 = 14;
 const SHOWN_MAX: usize = 10;
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     /// The first post after today.
     pub next: PostLine,

@@ -6,7 +6,7 @@ use super::Personas;
 use crate::components::{Button, Icon, PostRow, Section};
 use crate::frame::context::use_frame;
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct OnHoldProps {
     pub lines: Vec<PostLine>,
     pub count: u32,

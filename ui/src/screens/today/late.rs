@@ -13,7 +13,7 @@ use crate::backend::use_query;
 use crate::components::{Button, Icon, PostRow, Section};
 use crate::frame::context::use_frame;
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct LateProps {
     pub today: Rc<Today>,
     /// The first one of each post.

@@ -9,6 +9,7 @@ mod held;
 mod late;
 mod once;
 mod personas;
+mod rest;
 mod start;
 mod trouble;
 
@@ -28,19 +29,17 @@ use yew::prelude::*;
 
 use self::accounts::AccountsCard;
 use self::chart::Week;
-use self::coming_up::ComingUp;
-pub use self::failing_jobs::FailingJobs;
-use self::held::OnHold;
-use self::late::Late;
+use self::held::OnHoldProps;
+use self::late::LateProps;
 use self::once::{Claims, Shown, take};
 pub use self::once::{Place, use_unshown};
-use self::personas::PersonaRows;
+pub use self::rest::Rest;
 pub use self::start::show_checklist;
 use self::start::{Checklist, EncryptionOffer, RecoveryReminder, has_scheduled, is_checklist_kept};
 use self::trouble::Troubles;
-use crate::backend::{use_query, use_query_if};
-use crate::components::policies::ClosingAccounts;
+use crate::backend::use_query;
 use crate::components::{Bar, Button, Icon, Look, PostRow, Section, Skeleton, To, use_first_frame, view};
+use crate::deferred::use_deferred;
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::frame::kept::use_calendar;
 use crate::frame::persona::use_persona;
@@ -49,8 +48,6 @@ use crate::frame::team::use_to_approve;
 use crate::later::{Later, Part};
 use crate::platform;
 use crate::route::{Route, use_go};
-use crate::screens::networks::hosting::UploadProgress;
-use crate::screens::series::SeriesLine;
 use crate::screens::week_plan::use_plan_week;
 use crate::state::calendar::Action;
 use crate::state::keys::Cmd;
@@ -108,7 +105,9 @@ fn Content(props: &ContentProps) -> Html {
     let today = &props.today;
     // what lies below the edge of the window is drawn after what is seen
     let seen = *use_memo((), |()| rows_seen(platform::window_height()));
-    let cut = use_first_frame(today.going_out.len() > seen).then_some(seen);
+    let cut =
+        use_first_frame(today.going_out.len() + ROWS_PER_CARD * today.trouble.len().min(trouble::SHOWN_MAX) > seen)
+            .then_some(seen);
     let scheduled = has_scheduled(today);
     let published = today.published.iter().any(|day| day.posts > 0);
     let simple = use_simple_view().is_some();
@@ -117,7 +116,7 @@ fn Content(props: &ContentProps) -> Html {
     // the other cards don't repeat the checklist's steps
     let guided = simple && is_checklist_kept();
     let has_rows = use_persona().is_none() && personas.as_ref().is_some_and(|all| all.len() > 1);
-    let overdue = use_query(ListOverdue {}).data.unwrap_or_default();
+    let overdue = use_deferred(Some(ListOverdue {})).data.unwrap_or_default();
     let (approvals, claims) = (use_to_approve(), use_reducer_eq(Claims::default));
     let cards = today.trouble.iter().map(|one| &one.line).chain(today.blocked.iter().map(|one| &one.line));
     let mut shown: BTreeSet<PostId> = cards.map(|line| line.post).collect();
@@ -132,31 +131,21 @@ fn Content(props: &ContentProps) -> Html {
     let (held, going_out) = (take(&mut shown, &today.held), take(&mut shown, &today.going_out));
     // planned drafts have a section of their own
     let drafts = take(&mut shown, today.drafts.iter().filter(|line| !line.post.is_from_plan()));
+    let is_filled_by_day = cut.is_some_and(|seen| going_out.len() >= seen);
     let has_day = (scheduled || !guided) && (today.going_out.is_empty() || !going_out.is_empty());
     let day = html! { if has_day { <GoingOut today={today.clone()} lines={going_out} {needy} personas={personas.clone()} {cut} /> } };
     html! {
         <ContextProvider<Shown> {context}>
             <div class="today-main">
-                <UploadProgress />
-                <Later part={Part::ZoneChanges} wanted=false />
-                <Later part={Part::Attention} wanted=false />
+                { Rest::Notices.later() }
                 if scheduled { { day.clone() } }
-                if problems > 0 {
+                if problems > 0 && !is_filled_by_day {
                     <Troubles posts={problems} list={today.trouble.clone()} blocked={today.blocked.clone()} />
                 }
                 if !late.is_empty() {
-                    <Late today={today.clone()} waiting={late} is_stopped={overdue.stopped.is_some()} personas={personas.clone()} />
+                    { Rest::Late(LateProps { today: today.clone(), waiting: late, is_stopped: overdue.stopped.is_some(), personas: personas.clone() }).later() }
                 }
-                <ClosingAccounts />
-                if !today.halted.is_empty() {
-                    <Section title={t.series.title()}>
-                        <ul class="card series">
-                            { for today.halted.iter().map(|series| html! { <SeriesLine key={series.series.to_string()} series={series.clone()} /> }) }
-                        </ul>
-                    </Section>
-                }
-                <crate::screens::sorting::BurstAlerts />
-                <Later part={Part::OutdatedPosts} wanted=false />
+                { Rest::Warnings(t, today.clone()).later() }
                 if !to_approve.is_empty() {
                     <Section title={t.approvals.to_approve()} note={html! { <To route={Route::Approvals} class="more-link">{ t.approvals.waits_for_me(approvals.count) }</To> }}>
                         { rows(&to_approve, &personas) }
@@ -169,13 +158,13 @@ fn Content(props: &ContentProps) -> Html {
                 <Checklist written={scheduled || today.draft_count > 0} {scheduled} draft={today.drafts.first().map(|line| line.post)} {onhide} />
                 <Later part={Part::PlannedWeek} wanted=false />
                 if !scheduled { { day } }
-                if has_rows { <PersonaRows /> }
                 if cut.is_none() {
+                    if has_rows { { Rest::Personas.later() } }
                     if let Some(next) = today.next.clone().filter(|_| !today.going_out.iter().any(|line| line.status.is_ahead())) {
-                        <ComingUp {next} shown={Rc::new(shown)} personas={personas.clone()} />
+                        { Rest::ComingUp(Box::new(coming_up::Props { next, shown: Rc::new(shown), personas: personas.clone() })).later() }
                     }
                     if !held.is_empty() {
-                        <OnHold lines={held} count={today.held_count} personas={personas.clone()} />
+                        { Rest::OnHold(OnHoldProps { lines: held, count: today.held_count, personas: personas.clone() }).later() }
                     }
                     <Later part={Part::WeeklyQuestions} wanted=false />
                     <Later part={Part::Automations} wanted=false />
@@ -205,12 +194,17 @@ fn Content(props: &ContentProps) -> Html {
     }
 }
 
+/// A card that needs attention is at least as high as this many rows.
+const ROWS_PER_CARD: usize = 2;
+
 /// How many rows of posts fill a window of so many pixels, at most.
 fn rows_seen(height: f64) -> usize {
     /// Pixels at the usual size of text.
     const ROW: f64 = 56.0;
+    /// The bar and the first heading.
+    const ABOVE: f64 = 110.0;
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a few dozen rows")]
-    let rows = (height / ROW) as usize;
+    let rows = ((height - ABOVE) / ROW).ceil() as usize;
     rows.max(1)
 }
 
@@ -270,7 +264,7 @@ fn GoingOut(props: &GoingOutProps) -> Html {
         props.lines.iter().filter(|line| line.status == PostStatus::Scheduled || line.status.is_in_review()).collect();
     let next = ahead.iter().filter_map(|line| line.due_at).find(|due| *due > clock.now);
     let posts = props.lines.iter().take(shown.min(ListSenders::POSTS_MAX)).map(|line| line.post).collect();
-    let senders = use_query_if((!props.lines.is_empty()).then_some(ListSenders { posts })).data.unwrap_or_default();
+    let senders = use_deferred((!props.lines.is_empty()).then_some(ListSenders { posts })).data.unwrap_or_default();
     let note = match (ahead.len(), next) {
         (0, _) if are_out(today.going_out.iter().map(|line| line.status)) => t.today.all_out().to_owned(),
         // what is on hold, or needs a person, stands in a section of its own

@@ -13,10 +13,10 @@ use ui_state::screens::today::trouble::{by_post, heir};
 use yew::prelude::*;
 
 use super::blocked::BlockedCard;
-use crate::backend::{use_query, use_query_if};
 use crate::components::{
-    Button, Icon, JobLogDialog, JobStatus, Look, MarkAsPosted, Section, SendAgain, SimilarPosts, To, decide_job,
+    Button, Icon, JobStatus, Look, MarkAsPosted, Section, SendAgain, SimilarPosts, To, decide_job,
 };
+use crate::deferred::use_deferred;
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::later::{Later, Part};
 use crate::platform;
@@ -26,7 +26,7 @@ use crate::state::keys::Cmd;
 /// Holds the cards, and the focus of one that is done.
 const PLACE: &str = "troubles";
 /// More would push the other sections out of sight.
-const SHOWN_MAX: usize = 4;
+pub(super) const SHOWN_MAX: usize = 4;
 
 #[derive(Properties, PartialEq)]
 pub struct TroublesProps {
@@ -44,10 +44,10 @@ pub fn Troubles(props: &TroublesProps) -> Html {
     let log = use_state_eq(|| None::<JobId>);
     let focused = use_state_eq(|| None::<JobId>);
     let list = by_post(&props.list, |trouble| trouble.line.post);
-    let phone = use_query_if(list.iter().any(|one| one.job.state == JobState::Handed).then_some(GetPhonePosts {}))
+    let phone = use_deferred(list.iter().any(|one| one.job.state == JobState::Handed).then_some(GetPhonePosts {}))
         .data
         .unwrap_or_default();
-    let overdue = use_query(ListOverdue {}).data.unwrap_or_default();
+    let overdue = use_deferred(Some(ListOverdue {})).data.unwrap_or_default();
     let count = props.list.len() + props.blocked.len();
     let shown = if *all { count } else { SHOWN_MAX };
     // old failures must not hide the post that can still be saved
@@ -108,7 +108,7 @@ pub fn Troubles(props: &TroublesProps) -> Html {
             if hidden > 0 {
                 <Button look={Look::Quiet} onclick={show_all}>{ t.today.trouble_more(hidden) }</Button>
             }
-            <JobLogDialog job={*log} onclose={close_log} />
+            <Later wanted={log.is_some()} part={Part::JobLog(*log, close_log)} />
         </Section>
     }
 }
@@ -288,7 +288,9 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
                 <Button look={Look::Quiet} onclick={log}>{ t.today.log() }</Button>
             </div>
             <MarkAsPosted job={job.clone()} by_hand={job.state == JobState::Handed} open={*asking == Asking::WhereIsIt} onclose={close.clone()} />
-            <SendAgain open={*asking == Asking::SendAgain} place={network.name().to_owned()} on_profile={open_profile} onyes={decide.reform(|()| Decision::PublishNow)} onclose={close} />
+            if *asking == Asking::SendAgain {
+                <SendAgain open=true place={network.name().to_owned()} on_profile={open_profile} onyes={decide.reform(|()| Decision::PublishNow)} onclose={close} />
+            }
         </article>
     }
 }

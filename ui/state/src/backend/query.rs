@@ -52,6 +52,8 @@ impl Request {
 struct Store {
     cache: Cache,
     decoders: HashMap<&'static str, Decode>,
+    /// These are fetched once their decoder is there.
+    deferred: Vec<Key>,
     listeners: HashMap<Key, Vec<(u64, Listener)>>,
     last: u64,
 }
@@ -113,14 +115,29 @@ pub fn use_query_for<C: Command>(persona: Option<PersonaId>, command: C) -> impl
     use_typed(Some(Request::new(&command, Some(PersonaScope(persona)))), C::ACCESS)
 }
 
+/// Like [`use_query_if`], but it keeps loading until [`supply_decoder`] has been called for `C`. That leaves the reply's decoder
+/// out of the caller's WASM file.
+pub fn use_deferred_query_if<C: Command>(command: Option<C>) -> impl Hook<Output = Query<C::Reply>> {
+    use_downcast(command.map(|command| Request::new(&command, None)), C::ACCESS, None)
+}
+
+/// Starts the queries of [`use_deferred_query_if`] for this command, and lets later ones start at once.
+pub fn supply_decoder<C: Command>() {
+    STORE.with_borrow_mut(|store| store.supply(C::NAME, decode::<C::Reply>));
+}
+
+fn use_typed<T: DeserializeOwned + 'static>(request: Option<Request>, access: Access) -> impl Hook<Output = Query<T>> {
+    use_downcast(request, access, Some(decode::<T>))
+}
+
 #[hook]
-fn use_typed<T: DeserializeOwned + 'static>(request: Option<Request>, access: Access) -> Query<T> {
-    let Query { data, error, fetching, previous, retry } = use_untyped(request, access, decode::<T>);
+fn use_downcast<T: 'static>(request: Option<Request>, access: Access, decode: Option<Decode>) -> Query<T> {
+    let Query { data, error, fetching, previous, retry } = use_untyped(request, access, decode);
     Query { data: data.and_then(|data| data.downcast().ok()), error, fetching, previous, retry }
 }
 
 #[hook]
-fn use_untyped(request: Option<Request>, access: Access, decode: Decode) -> Query<dyn Any> {
+fn use_untyped(request: Option<Request>, access: Access, decode: Option<Decode>) -> Query<dyn Any> {
     let redraw = use_force_update();
     let around = use_context::<PersonaScope>().unwrap_or_default();
     let presence = use_context::<Presence>();
@@ -168,7 +185,7 @@ fn watch_while_shown(
     presence: Option<Presence>,
     key: Key,
     access: Access,
-    decode: Decode,
+    decode: Option<Decode>,
     redraw: Listener,
 ) -> Rc<Follower> {
     let (watch, left) = (RefCell::new(None::<Watch>), RefCell::new(None::<Shown>));
@@ -196,7 +213,7 @@ fn watch_while_shown(
 /// Asks for what is about to be shown, and says when the answer is there or will not come.
 pub fn prefetch<C: Command>(command: &C, settled: impl FnOnce() + 'static) {
     let Some((key, _)) = Request::new(command, None).key(PersonaScope::of_calls()) else { return settled() };
-    let needed = STORE.with_borrow_mut(|store| store.attach(&key, C::ACCESS, decode::<C::Reply>));
+    let needed = STORE.with_borrow_mut(|store| store.attach(&key, C::ACCESS, Some(decode::<C::Reply>)));
     spawn_local(async move {
         if needed {
             fetched(key.clone()).await;
@@ -222,10 +239,17 @@ pub fn reset() {
 
 impl Store {
     /// `true`: it has to be fetched now.
-    fn attach(&mut self, key: &Key, access: Access, decode: Decode) -> bool {
+    fn attach(&mut self, key: &Key, access: Access, decode: Option<Decode>) -> bool {
         let (Access::Reads(tags) | Access::Writes(tags)) = access;
-        self.decoders.insert(key.name, decode);
+        if let Some(decode) = decode {
+            self.supply(key.name, decode);
+        }
         self.cache.attach(key, tags)
+    }
+
+    fn supply(&mut self, name: &'static str, decode: Decode) {
+        self.decoders.insert(name, decode);
+        self.deferred.extract_if(.., |key| key.name == name).for_each(fetch);
     }
 }
 
@@ -236,7 +260,7 @@ struct Watch {
 }
 
 impl Watch {
-    fn begin(key: Key, access: Access, decode: Decode, listener: Listener) -> Self {
+    fn begin(key: Key, access: Access, decode: Option<Decode>, listener: Listener) -> Self {
         let (number, needed) = STORE.with_borrow_mut(|store| {
             store.last += 1;
             store.listeners.entry(key.clone()).or_default().push((store.last, listener));
@@ -277,7 +301,9 @@ fn fetch(key: Key) {
 }
 
 async fn fetched(key: Key) {
-    let Some(decode) = STORE.with_borrow(|store| store.decoders.get(key.name).copied()) else { return };
+    let Some(decode) = STORE.with_borrow(|store| store.decoders.get(key.name).copied()) else {
+        return STORE.with_borrow_mut(|store| store.deferred.push(key));
+    };
     let asked = STORE.with_borrow(|store| (store.cache.epoch(), store.cache.asked(&key)));
     let overdue = {
         let key = key.clone();

@@ -18,7 +18,7 @@ use std::cell::Cell;
 use locale::Language;
 use yew::prelude::*;
 
-pub use load::{last_used, preload, use_loaded};
+pub use load::{last_used, preload, preload_then, use_loaded};
 pub use rejects::problem;
 #[cfg(test)]
 pub use tests::german;
