@@ -9,7 +9,8 @@ use domain::captions;
 use domain::document::subtitles::{Sentence, Subtitles as Stored};
 use domain::id::MediaId;
 use ui_state::screens::video_editor::{Line, Transcript, clock};
-use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
+use wasm_bindgen::JsCast as _;
+use web_sys::{Element, File, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::filtered;
@@ -23,6 +24,8 @@ use crate::{files, platform};
 
 /// The most spoken of Whisper's languages. It detects the others too.
 const LANGUAGES: &str = "ar cs da de el en es fi fr he hi hu id it ja ko nl no pl pt ro ru sv th tr uk vi zh";
+/// Sentences that are drawn at once. Their heights differ, so the list has pages instead of a `VirtualList`.
+const PAGE: usize = 50;
 
 #[derive(Properties)]
 pub struct Props {
@@ -56,6 +59,18 @@ pub fn TranscriptPanel(props: &Props) -> Html {
         (texts.video_editor, props.media, &props.transcribing, props.subtitles.transcript());
     let (language, active, replaced) =
         (use_state_eq(AttrValue::default), use_state_eq(|| None), use_state(|| None::<Rc<Transcript>>));
+    let (wanted_page, last_page) = (use_state_eq(|| 0_usize), transcript.lines.len().saturating_sub(1) / PAGE);
+    let (page, onpage) = (last_page.min(*wanted_page), wanted_page.setter().to_callback());
+    let list = use_node_ref();
+    use_effect_with((page, list.clone()), |(page, list)| {
+        // an option that was once chosen by hand ignores its `selected` attribute
+        if let Some(select) = platform::document().and_then(|document| document.get_element_by_id("video-page")) {
+            select.unchecked_into::<HtmlSelectElement>().set_value(&page.to_string());
+        }
+        if let Some(list) = list.cast::<Element>() {
+            list.set_scroll_top(0);
+        }
+    });
     let languages = use_memo(texts.language, |_| {
         let name = platform::language_names(texts.language.code());
         let mut all: Vec<(AttrValue, AttrValue)> =
@@ -92,10 +107,12 @@ pub fn TranscriptPanel(props: &Props) -> Html {
     let add = {
         let (subtitles, playhead, duration_ms, active) =
             (props.subtitles.clone(), props.playhead.clone(), props.duration_ms, active.setter());
+        let onpage = onpage.clone();
         move |_: MouseEvent| {
             let at_ms = *playhead.borrow();
             let key = subtitles.change(|transcript| transcript.add(at_ms, duration_ms));
             active.set(Some(key));
+            onpage.emit(subtitles.transcript().lines.iter().position(|line| line.key == key).unwrap_or(0) / PAGE);
             platform::after_frame(move || platform::focus_id(&format!("sentence-{key}")));
         }
     };
@@ -111,12 +128,17 @@ pub fn TranscriptPanel(props: &Props) -> Html {
     let subtitles = props.subtitles.clone();
     let onchange = use_steady(Callback::from(move |line: Line| subtitles.change(|transcript| transcript.put(line))));
     let onactive = use_callback(active.setter(), |key: usize, active| active.set(Some(key)));
-    let rows = (1_usize..).zip(&transcript.lines).map(|(number, line)| {
+    let rows = (1_usize..).zip(&transcript.lines).skip(page * PAGE).take(PAGE).map(|(number, line)| {
         html! {
             <Row key={line.key} {number} line={line.clone()} is_active={*active == Some(line.key)}
                 onchange={onchange.clone()} onactive={onactive.clone()} onseek={props.onseek.clone()} />
         }
     });
+    let pages = transcript.lines.chunks(PAGE).enumerate().filter_map(|(index, lines)| {
+        let (from, to) = (clock(lines.first()?.sentence.start_ms), clock(lines.last()?.sentence.end_ms));
+        Some((AttrValue::from(index.to_string()), AttrValue::from(format!("{from} – {to}"))))
+    });
+    let late = transcript.lines.iter().filter(|line| line.sentence.start_ms >= props.duration_ms).count();
     let waits = !props.subtitles.is_loaded;
     html! {
         <section class="video-transcript" aria-labelledby="video-subtitles">
@@ -138,17 +160,32 @@ pub fn TranscriptPanel(props: &Props) -> Html {
                 Some(error) if error.code == Code::ModelMissing => html! {
                     <Notice><div class="stack">{ t.needs_model() }<ModelDownload ondone={replace.reform(|()| None)} /></div></Notice>
                 },
-                Some(error) if error.code != Code::Stopped => html! { <Notice tone={NoticeTone::Bad}>{ texts.error(error) }</Notice> },
+                Some(error) if error.code != Code::Stopped => html! {
+                    <Notice tone={NoticeTone::Bad}>
+                        { texts.error(error) }
+                        if let Some(detail) = error.detail.as_deref().filter(|detail| !texts.error(error).contains(*detail)) {
+                            <details class="raw"><summary>{ texts.frame.details() }</summary><pre>{ detail.to_owned() }</pre></details>
+                        }
+                    </Notice>
+                },
                 _ => Html::default(),
             } }
             if replaced.is_some() && !action.is_busy() {
                 <Notice actions={html! { <Button id="video-undo" look={Look::Quiet} onclick={undo}>{ texts.frame.undo() }</Button> }}>{ t.replaced() }</Notice>
             }
+            if late > 0 { <Notice tone={NoticeTone::Warn}>{ t.after_end(late) }</Notice> }
             if transcript.lines.is_empty() {
                 <p class="video-empty sm muted">{ t.no_subtitles_yet() }</p>
             } else {
                 <p class="xs muted">{ t.choose_hint() }</p>
-                <fieldset class="video-sentences" disabled={action.is_busy()}><ol>{ for rows }</ol></fieldset>
+                <fieldset class="video-sentences" ref={list} disabled={action.is_busy()}><ol>{ for rows }</ol></fieldset>
+                if last_page > 0 {
+                    <div class="row">
+                        <IconButton id="video-previous" icon={Icon::Left} label={texts.insights.previous_page()} disabled={page == 0} onclick={onpage.reform(move |_: MouseEvent| page.saturating_sub(1))} />
+                        <Select id="video-page" label={t.page()} options={pages.collect::<Vec<_>>()} value={page.to_string()} onchange={onpage.reform(|page: AttrValue| page.parse().unwrap_or(0))} />
+                        <IconButton id="video-next" icon={Icon::Right} label={texts.insights.next_page()} disabled={page == last_page} onclick={onpage.reform(move |_: MouseEvent| page + 1)} />
+                    </div>
+                }
             }
         </section>
     }
