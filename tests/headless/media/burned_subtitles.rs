@@ -54,19 +54,28 @@ fn emoji_have_their_colours_and_letters_without_a_font_are_refused() {
     let is_green = |[red, green, blue]: &&[u8; 3]| green.saturating_sub(*red.max(blue)) > 30;
     assert!(frame.as_chunks::<3>().0.iter().filter(is_green).count() > 50);
 
-    // no system comes with a font for Tulu-Tigalari
-    subtitle(&laptop, &media, &[(0, 400, "Ready \u{11392}")]);
+    // no system comes with a font for Tulu-Tigalari or Garay
+    subtitle(&laptop, &media, &[(0, 400, "Ready \u{11392} \u{10d50}")]);
     assert_eq!(ask(&laptop, "preview_subtitles", json!({ "media": media }))["warnings"][0]["kind"], "missing_glyphs");
-    assert!(laptop.call("edit_video", edit).unwrap_err().message.starts_with("No installed font has"));
+    let message = laptop.call("edit_video", edit).unwrap_err().message;
+    assert!(message.ends_with("Install Noto Sans Garay, Noto Sans Tulu Tigalari."), "{message}");
 }
 
 #[test]
 #[ignore = "full suite"]
-fn each_of_three_thousand_subtitles_shows_in_its_own_frames() {
+fn each_of_three_thousand_subtitles_shows_in_its_own_frames_after_a_cancelled_edit() {
     let (_folder, _, _, laptop) = ada::start();
     let media = make(&laptop, "long.mp4", "-f lavfi -i color=white:s=54x96:d=600:r=25");
     subtitle(&laptop, &media, &(0..3_000).map(|index| (index * 200, index * 200 + 80, ". . . .")).collect::<Vec<_>>());
-    let clip = Output::of(&laptop, json!({ "media": media, "burn_subtitles": true }));
+    let edit = json!({ "media": media, "burn_subtitles": true });
+    std::thread::scope(|scope| {
+        let cancelled = scope.spawn(|| laptop.call("edit_video", edit.clone()));
+        let percent = || ask(&laptop, "encode_progress", json!({ "media": media }))["percent"].as_u64();
+        testkit::until("ffmpeg reads pictures", ada::LONG, || percent().filter(|percent| *percent > 0));
+        ask(&laptop, "cancel_encode", json!({ "media": media }));
+        assert_eq!(cancelled.join().unwrap().unwrap_err().code, "stopped");
+    });
+    let clip = Output::of(&laptop, edit);
     let pixels = run("ffmpeg", "-i FILE -vf format=gray,crop=1:1:26:59 -f rawvideo -", clip.file.path());
     let wrong = pixels.iter().enumerate().position(|(frame, value)| (*value < 128) != (frame % 5 < 2));
     assert_eq!((pixels.len(), wrong), (15_000, None));

@@ -74,9 +74,14 @@ fn break_cost(before: &str) -> f32 {
     }
 }
 
-/// A new sentence is best on a new line.
+/// A new sentence is best on a new line, and another speaker's belongs there.
 fn run_on_cost(line: &str) -> f32 {
-    if [". ", "? ", "! "].iter().any(|end| line.contains(end)) { 0.3 } else { 0.0 }
+    let cost = |(at, mark): (usize, &str)| match line.split_at(at + mark.len()).1.strip_prefix(' ') {
+        Some(next) if next.starts_with(['-', '–', '—']) => 10.0,
+        Some(_) => 0.3,
+        None => 0.0,
+    };
+    line.match_indices(['.', '?', '!', '…']).map(cost).fold(0.0, f32::max)
 }
 
 /// The line as it is shown. A word that had to be broken gets a hyphen, unless that would change an address.

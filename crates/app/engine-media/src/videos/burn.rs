@@ -28,8 +28,8 @@ use super::subtitles;
 
 /// Enough to tell the language.
 const SAMPLE_SENTENCES: usize = 50;
-/// Missing characters that a warning names.
-const EXAMPLES_MAX: usize = 12;
+/// Missing letters of one script that a warning names.
+const EXAMPLES_MAX: usize = 3;
 const PREVIEW_SIDE: u32 = 960;
 
 pub(super) struct Burn {
@@ -59,7 +59,7 @@ impl Burn {
             let sample = text(if stored.is_empty() { &sentences } else { &stored }, SAMPLE_SENTENCES);
             let mut subtitler = Subtitler::new(&family, &colors, &sample).ok_or_else(cannot_draw)?;
             let findings = subtitler.check(&text(if sentences.is_empty() { &stored } else { &sentences }, usize::MAX));
-            Ok(Self { subtitler, sentences, warnings: findings.into_iter().filter_map(warning).collect() })
+            Ok(Self { subtitler, sentences, warnings: warnings(findings) })
         })
         .await?
     }
@@ -96,14 +96,27 @@ fn text(sentences: &[Sentence], most: usize) -> String {
     sentences.iter().take(most).map(|sentence| sentence.text.as_str()).collect::<Vec<_>>().join(" ")
 }
 
-fn warning(finding: Finding) -> Option<CardWarning> {
-    match finding {
-        Finding::MissingGlyphs { characters, font, .. } => {
-            Some(CardWarning::MissingGlyphs { characters: characters.chars().take(EXAMPLES_MAX).collect(), font })
+/// The first names every font to install.
+fn warnings(findings: Vec<Finding>) -> Vec<CardWarning> {
+    let (mut examples, mut fonts, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
+    for finding in findings {
+        match finding {
+            Finding::MissingGlyphs { characters, font, .. } => {
+                let mut letters: Vec<char> = characters.chars().collect();
+                // a script's letters come before most of its marks
+                letters.sort_unstable();
+                letters.dedup();
+                examples.extend(letters.into_iter().take(EXAMPLES_MAX).map(String::from));
+                fonts.push(font);
+            }
+            Finding::MissingFont { family } => warnings.push(CardWarning::MissingFont { family }),
+            Finding::TextCut { .. } | Finding::ColorAdjusted { .. } => {}
         }
-        Finding::MissingFont { family } => Some(CardWarning::MissingFont { family }),
-        Finding::TextCut { .. } | Finding::ColorAdjusted { .. } => None,
     }
+    if !fonts.is_empty() {
+        warnings.insert(0, CardWarning::MissingGlyphs { characters: examples.join(" "), font: fonts.join(", ") });
+    }
+    warnings
 }
 
 fn cannot_draw() -> ApiError {

@@ -52,6 +52,7 @@ fn a_phone_number_keeps_its_order_in_arabic_text() {
 #[test]
 fn captions_end_at_punctuation_and_keep_long_words_whole() {
     assert_eq!(split("\u{200b}"), "");
+    assert_eq!(split("- Ready? - Yes."), "- Ready? / - Yes.");
     assert_eq!(split("Come and taste it."), "Come and taste it.");
     assert!(split("We open at seven every day. Come early, because the rye sells out.").contains("day. | Come"));
     assert_eq!(split("Die Umsatzsteuervoranmeldung"), "Die / Umsatzsteuervoranmeldung");
