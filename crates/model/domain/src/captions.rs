@@ -15,7 +15,7 @@ const HOUR_MS: u32 = 3_600_000;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum BadCaptions {
-    #[error("the file has no captions")]
+    #[error("the file has no SRT or WebVTT captions")]
     Empty,
     #[error("line {line} isn't a valid time range")]
     Timing { line: usize },

@@ -110,7 +110,10 @@ fn subrip(bytes: &[u8]) -> Result<String, ApiError> {
 
 pub(crate) fn bad_captions(cause: impl std::fmt::Display) -> ApiError {
     let error = ApiError::from(BadFile::Captions).with_detail(cause.to_string());
-    ApiError { message: format!("{} Cause: {cause}.", error.message), ..error }
+    ApiError {
+        message: format!("These captions can't be used: {cause}. Choose another file, or check its times."),
+        ..error
+    }
 }
 
 /// A file's record. In a team, the file is downloaded if it isn't here yet.

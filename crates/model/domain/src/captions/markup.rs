@@ -7,8 +7,8 @@ use crate::text::compare::decode_reference;
 
 /// In SubRip, anything else in angle brackets is text.
 const TAGS: [&str; 13] = ["b", "i", "u", "s", "font", "span", "em", "strong", "c", "v", "lang", "ruby", "rt"];
-const SIGNS: &str = "lrm\u{200e} rlm\u{200f} shy\u{ad} lsquo‘ rsquo’ ldquo“ rdquo” bdquo„ laquo« raquo» ndash– mdash— hellip… \
-    bull• middot· iexcl¡ iquest¿ euro€ pound£ yen¥ cent¢ copy© reg® trade™ deg° times× ordfª ordmº szligß aeligæ AEligÆ oeligœ \
+const SIGNS: &str = "lrm\u{200e} rlm\u{200f} shy\u{ad} lsquo‘ rsquo’ ldquo“ rdquo” bdquo\u{201e} laquo« raquo» ndash– mdash— hellip… \
+    bull• middot· iexcl¡ iquest¿ euro€ pound£ yen¥ cent¢ copy© reg® trade™ deg° times× ordfª ordmº szlig\u{df} aeligæ AEligÆ oeligœ \
     OEligŒ oslashø OslashØ";
 const ACCENTS: &str =
     "grave\u{300} acute\u{301} circ\u{302} tilde\u{303} uml\u{308} ring\u{30a} caron\u{30c} cedil\u{327}";

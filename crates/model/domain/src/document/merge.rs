@@ -1,6 +1,7 @@
 //! The three-way merge of two edits of a document, field by field.
 
-use std::collections::HashSet;
+use std::collections::BTreeMap;
+use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 
 use serde_json::{Map, Value};
 
@@ -39,8 +40,20 @@ fn items(base: &[Value], mine: &[Value], theirs: &[Value]) -> Value {
     if base == theirs {
         return Value::Array(mine.to_vec());
     }
-    let [in_base, in_mine, in_theirs] = [base, mine, theirs].map(|list| list.iter().collect::<HashSet<_>>());
-    let kept = mine.iter().filter(|item| in_theirs.contains(item) || !in_base.contains(item));
-    let added = theirs.iter().filter(|item| !in_base.contains(item) && !in_mine.contains(item));
-    kept.chain(added).cloned().collect()
+    let [base, mine, theirs] = [base, mine, theirs].map(fingerprinted);
+    let [in_base, in_mine, in_theirs] = [&base, &mine, &theirs].map(|list| {
+        let mut groups = BTreeMap::<u64, Vec<&Value>>::new();
+        for (key, item) in list {
+            groups.entry(*key).or_default().push(*item);
+        }
+        move |key: u64, item: &Value| groups.get(&key).is_some_and(|group| group.contains(&item))
+    });
+    let kept = mine.iter().filter(|(key, item)| in_theirs(*key, item) || !in_base(*key, item));
+    let added = theirs.iter().filter(|(key, item)| !in_base(*key, item) && !in_mine(*key, item));
+    kept.chain(added).map(|(_, item)| Value::clone(item)).collect()
+}
+
+/// Equal items get equal numbers. The numbers only narrow a search, and no result depends on them.
+fn fingerprinted(list: &[Value]) -> Vec<(u64, &Value)> {
+    list.iter().map(|item| (BuildHasherDefault::<DefaultHasher>::new().hash_one(item), item)).collect()
 }
