@@ -25,6 +25,12 @@ language = Gesprochene Sprache
 detect = Sprache erkennen
 import = Datei importieren
 replaced = Die Untertitel wurden ersetzt.
+page = Angezeigte Untertitel
+after-end =
+    { $count ->
+        [one] { $count } Untertitel beginnt nach dem Ende des Videos und wird nicht angezeigt.
+       *[other] { $count } Untertitel beginnen nach dem Ende des Videos und werden nicht angezeigt.
+    }
 add = Satz an der Wiedergabeposition hinzufügen
 sentence = Satz { $number }
 keep-sentence = Satz { $number } behalten
@@ -60,3 +66,23 @@ unknown-sentence = Ein gewählter Satz steht nicht mehr in den Untertiteln. Wäh
 nothing-left = Von diesem Video bliebe nichts übrig. Verschieben Sie den Anfang oder das Ende oder wählen Sie andere Sätze.
 many-parts = Ein Clip kann bis zu 100 getrennte Teile haben. Wählen Sie weniger oder benachbarte Sätze.
 not-downloaded = Dieses Video ist noch nicht auf diesem Computer. Prüfen Sie Ihre Verbindung und versuchen Sie es noch einmal.
+
+videos = Videos
+ffmpeg-path = Pfad zu ffmpeg
+ffmpeg-hint = Sendoff nutzt ffmpeg für Videos und HEIC-Fotos. Lassen Sie das Feld leer, damit es automatisch gesucht wird.
+ffmpeg-checking = ffmpeg wird geprüft …
+ffmpeg-used = Verwendet wird ffmpeg { $version } unter { $path }
+ffmpeg-gone = Unter diesem Pfad gibt es kein ffmpeg mehr.
+not-ffmpeg = Geben Sie den vollständigen Pfad eines lauffähigen Programms namens ffmpeg ein.
+no-encoder = Ihr ffmpeg hat keinen funktionierenden H.264-Encoder und kann daher keine Videos speichern.
+ffmpeg-incomplete = Ihrem ffmpeg fehlt ein Codec oder Filter für dieses Video.
+install-full = Installieren Sie eine vollständige Version (Debian, Ubuntu: apt install ffmpeg; Fedora: ffmpeg von RPM Fusion; macOS: brew install ffmpeg-full; Windows: winget install Gyan.FFmpeg) oder geben Sie ihren Pfad in den Einstellungen unter „Erweitert“ ein.
+hdr-converted = HDR wurde in Standardfarben umgewandelt.
+tracks-mixed = Die Tonspuren wurden zu einer gemischt.
+tracks-dropped = Tonspuren in einer anderen Sprache oder einem anderen Format wurden weggelassen.
+dolby-vision = Diese Art von Dolby Vision lässt sich nicht umwandeln, daher stimmen die Farben nicht. Exportieren Sie das Original ohne Dolby Vision.
+source-damaged = Ein Teil des Originals ist beschädigt. Sehen Sie sich das neue Video vor dem Veröffentlichen an.
+sound-lost = Anders als das Original hat das neue Video keinen Ton.
+other-length = Das neue Video hat nicht die erwartete Länge.
+other-size = Das neue Video hat nicht die erwartete Größe.
+other-rate = Das neue Video hat nicht die erwartete Bildrate.

@@ -78,7 +78,7 @@ code-program-missing = Sendoff re-encodes videos with ffmpeg, which isn’t on t
 
 ## Why a file can't be added
 
-file-empty = This file is empty. Add a JPEG, PNG, WebP or GIF.
+file-empty = This file is empty. Add an image or a video.
 file-many-bytes = This file is larger than 30 MB. Make it smaller and add it again.
 file-many-pixels = This image has more than 50 million pixels. Make it smaller and add it again.
 file-too-large = This image is too large to open safely. Make it smaller and add it again.
@@ -93,8 +93,8 @@ file-no-picture = This file contains only audio. Add a video.
 file-camera-track = Location and motion data cannot be removed from this video. Keep its camera data, or export it as a standard MP4.
 file-svg = SVG files are not supported because they can contain scripts. Save it as PNG and add that.
 file-web-page = This is a web page, not an image. Save the image from the page and add that.
-file-unsupported = This type of image is not supported. Add a JPEG, PNG, WebP or GIF.
-file-unknown = Sendoff cannot use this file. Add a JPEG, PNG, WebP or GIF.
+file-unsupported = This type of image is not supported. Add a JPEG, PNG, WebP, GIF, HEIC or AVIF.
+file-unknown = Sendoff cannot use this file. Add an image (JPEG, PNG, WebP, GIF, HEIC, AVIF) or a video (MP4, MOV, WebM, MKV).
 file-incompressible = This image cannot be made small enough for the networks. Add a smaller one.
 file-long-animation = This animation has more than 500 frames. Make it shorter and add it again.
 file-captions = These captions cannot be read. Add an SRT or WebVTT file of up to 1 MB, and check its times.

@@ -30,6 +30,13 @@ language = Spoken language
 detect = Detect language
 import = Import file
 replaced = The subtitles were replaced.
+page = Subtitles shown
+# $count (Number)
+after-end =
+    { $count ->
+        [one] { $count } subtitle starts after the video ends and won’t be shown.
+       *[other] { $count } subtitles start after the video ends and won’t be shown.
+    }
 add = Add a sentence at the playback position
 # $number (Number)
 sentence = Sentence { $number }
@@ -69,3 +76,24 @@ unknown-sentence = A chosen sentence is no longer in the subtitles. Choose the s
 nothing-left = Nothing would be left of this video. Move its start or end, or choose other sentences.
 many-parts = A clip can have up to 100 separate parts. Choose fewer sentences, or neighbouring ones.
 not-downloaded = This video isn’t on this computer yet. Check your connection and try again.
+
+videos = Videos
+ffmpeg-path = Path of ffmpeg
+ffmpeg-hint = Sendoff uses ffmpeg for videos and HEIC photos. Leave this empty to find it automatically.
+ffmpeg-checking = Checking ffmpeg…
+# $version (String), $path (String)
+ffmpeg-used = Using ffmpeg { $version } at { $path }
+ffmpeg-gone = There’s no ffmpeg at this path any more.
+not-ffmpeg = Enter the full path of a working program named ffmpeg.
+no-encoder = Your ffmpeg has no working H.264 encoder, so it can’t save videos.
+ffmpeg-incomplete = Your ffmpeg lacks a codec or filter that this video needs.
+install-full = Install a full build (Debian, Ubuntu: apt install ffmpeg; Fedora: ffmpeg from RPM Fusion; macOS: brew install ffmpeg-full; Windows: winget install Gyan.FFmpeg), or enter its path in Settings, under Advanced.
+hdr-converted = HDR was converted to standard colours.
+tracks-mixed = The sound tracks were mixed into one.
+tracks-dropped = Sound tracks in another language or format were left out.
+dolby-vision = This kind of Dolby Vision can’t be converted, so the colours are wrong. Export the original without it.
+source-damaged = Part of the original is damaged. Watch the new video before you post it.
+sound-lost = The new video has no sound, although the original has.
+other-length = The new video’s length isn’t as expected.
+other-size = The new video’s size isn’t as expected.
+other-rate = The new video’s frame rate isn’t as expected.

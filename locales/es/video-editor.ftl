@@ -25,6 +25,12 @@ language = Idioma hablado
 detect = Detectar idioma
 import = Importar archivo
 replaced = Se reemplazaron los subtítulos.
+page = Subtítulos mostrados
+after-end =
+    { $count ->
+        [one] { $count } subtítulo empieza después del final del video y no se mostrará.
+       *[other] { $count } subtítulos empiezan después del final del video y no se mostrarán.
+    }
 add = Añadir una frase en la posición de reproducción
 sentence = Frase { $number }
 keep-sentence = Conservar la frase { $number }
@@ -60,3 +66,23 @@ unknown-sentence = Una frase elegida ya no está en los subtítulos. Vuelve a el
 nothing-left = No quedaría nada de este video. Mueve el inicio o el fin, o elige otras frases.
 many-parts = Un clip puede tener hasta 100 partes separadas. Elige menos frases, o frases contiguas.
 not-downloaded = Este video aún no está en este dispositivo. Comprueba tu conexión y vuelve a intentarlo.
+
+videos = Videos
+ffmpeg-path = Ruta de ffmpeg
+ffmpeg-hint = Sendoff usa ffmpeg para los videos y las fotos HEIC. Deja el campo vacío para buscarlo automáticamente.
+ffmpeg-checking = Comprobando ffmpeg…
+ffmpeg-used = Se usa ffmpeg { $version } en { $path }
+ffmpeg-gone = ffmpeg ya no está en esta ruta.
+not-ffmpeg = Escribe la ruta completa de un programa llamado ffmpeg que funcione.
+no-encoder = Tu ffmpeg no tiene un codificador H.264 que funcione, así que no puede guardar videos.
+ffmpeg-incomplete = A tu ffmpeg le falta un códec o filtro que este video necesita.
+install-full = Instala una versión completa (Debian, Ubuntu: apt install ffmpeg; Fedora: ffmpeg de RPM Fusion; macOS: brew install ffmpeg-full; Windows: winget install Gyan.FFmpeg) o escribe su ruta en Ajustes, en Avanzado.
+hdr-converted = El HDR se convirtió a colores estándar.
+tracks-mixed = Las pistas de audio se mezclaron en una.
+tracks-dropped = Se omitieron las pistas de audio en otro idioma o formato.
+dolby-vision = Este tipo de Dolby Vision no se puede convertir, así que los colores son incorrectos. Exporta el original sin él.
+source-damaged = Parte del original está dañada. Revisa el nuevo video antes de publicarlo.
+sound-lost = El nuevo video no tiene sonido, aunque el original sí.
+other-length = El nuevo video no tiene la duración esperada.
+other-size = El nuevo video no tiene el tamaño esperado.
+other-rate = El nuevo video no tiene la frecuencia de fotogramas esperada.

@@ -25,6 +25,12 @@ language = Langue parlée
 detect = Détecter la langue
 import = Importer un fichier
 replaced = Les sous-titres ont été remplacés.
+page = Sous-titres affichés
+after-end =
+    { $count ->
+        [one] { $count } sous-titre commence après la fin de la vidéo et ne sera pas affiché.
+       *[other] { $count } sous-titres commencent après la fin de la vidéo et ne seront pas affichés.
+    }
 add = Ajouter une phrase à la position de lecture
 sentence = Phrase { $number }
 keep-sentence = Garder la phrase { $number }
@@ -60,3 +66,23 @@ unknown-sentence = Une phrase choisie n’est plus dans les sous-titres. Choisis
 nothing-left = Il ne resterait rien de cette vidéo. Déplacez son début ou sa fin, ou choisissez d’autres phrases.
 many-parts = Un extrait peut avoir jusqu’à 100 parties distinctes. Choisissez moins de phrases, ou des phrases voisines.
 not-downloaded = Cette vidéo n’est pas encore sur cet ordinateur. Vérifiez votre connexion et réessayez.
+
+videos = Vidéos
+ffmpeg-path = Chemin de ffmpeg
+ffmpeg-hint = Sendoff utilise ffmpeg pour les vidéos et les photos HEIC. Laissez ce champ vide pour le trouver automatiquement.
+ffmpeg-checking = Vérification de ffmpeg…
+ffmpeg-used = ffmpeg { $version } est utilisé depuis { $path }
+ffmpeg-gone = ffmpeg ne se trouve plus à cet emplacement.
+not-ffmpeg = Saisissez le chemin complet d’un programme fonctionnel nommé ffmpeg.
+no-encoder = Votre ffmpeg n’a pas d’encodeur H.264 fonctionnel et ne peut donc pas enregistrer de vidéos.
+ffmpeg-incomplete = Il manque à votre ffmpeg un codec ou un filtre nécessaire à cette vidéo.
+install-full = Installez une version complète (Debian, Ubuntu : apt install ffmpeg ; Fedora : ffmpeg de RPM Fusion ; macOS : brew install ffmpeg-full ; Windows : winget install Gyan.FFmpeg) ou saisissez son chemin dans Paramètres, sous Avancé.
+hdr-converted = Le HDR a été converti en couleurs standard.
+tracks-mixed = Les pistes audio ont été mixées en une seule.
+tracks-dropped = Les pistes audio dans une autre langue ou un autre format ont été omises.
+dolby-vision = Ce type de Dolby Vision ne peut pas être converti, les couleurs sont donc fausses. Exportez l’original sans Dolby Vision.
+source-damaged = Une partie de l’original est endommagée. Regardez la nouvelle vidéo avant de la publier.
+sound-lost = La nouvelle vidéo n’a pas de son, contrairement à l’original.
+other-length = La nouvelle vidéo n’a pas la durée prévue.
+other-size = La nouvelle vidéo n’a pas la taille prévue.
+other-rate = La nouvelle vidéo n’a pas la fréquence d’images prévue.

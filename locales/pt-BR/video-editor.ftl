@@ -25,6 +25,12 @@ language = Idioma falado
 detect = Detectar idioma
 import = Importar arquivo
 replaced = As legendas foram substituídas.
+page = Legendas exibidas
+after-end =
+    { $count ->
+        [one] { $count } legenda começa depois do fim do vídeo e não será exibida.
+       *[other] { $count } legendas começam depois do fim do vídeo e não serão exibidas.
+    }
 add = Adicionar uma frase na posição de reprodução
 sentence = Frase { $number }
 keep-sentence = Manter a frase { $number }
@@ -60,3 +66,23 @@ unknown-sentence = Uma frase escolhida não está mais nas legendas. Escolha as 
 nothing-left = Não sobraria nada deste vídeo. Mova o início ou o fim, ou escolha outras frases.
 many-parts = Um clipe pode ter até 100 partes separadas. Escolha menos frases, ou frases vizinhas.
 not-downloaded = Este vídeo ainda não está neste computador. Verifique sua conexão e tente de novo.
+
+videos = Vídeos
+ffmpeg-path = Caminho do ffmpeg
+ffmpeg-hint = O Sendoff usa o ffmpeg para vídeos e fotos HEIC. Deixe em branco para encontrá-lo automaticamente.
+ffmpeg-checking = Verificando o ffmpeg…
+ffmpeg-used = Usando o ffmpeg { $version } em { $path }
+ffmpeg-gone = O ffmpeg não está mais neste caminho.
+not-ffmpeg = Digite o caminho completo de um programa chamado ffmpeg que funcione.
+no-encoder = Seu ffmpeg não tem um codificador H.264 que funcione, por isso não salva vídeos.
+ffmpeg-incomplete = Falta ao seu ffmpeg um codec ou filtro de que este vídeo precisa.
+install-full = Instale uma versão completa (Debian, Ubuntu: apt install ffmpeg; Fedora: ffmpeg do RPM Fusion; macOS: brew install ffmpeg-full; Windows: winget install Gyan.FFmpeg) ou digite o caminho dela em Configurações, em Avançado.
+hdr-converted = O HDR foi convertido para cores padrão.
+tracks-mixed = As faixas de áudio foram mixadas em uma só.
+tracks-dropped = As faixas de áudio em outro idioma ou formato ficaram de fora.
+dolby-vision = Este tipo de Dolby Vision não pode ser convertido, por isso as cores estão erradas. Exporte o original sem ele.
+source-damaged = Parte do original está danificada. Assista ao novo vídeo antes de publicar.
+sound-lost = O novo vídeo está sem som, embora o original tenha.
+other-length = O novo vídeo não tem a duração esperada.
+other-size = O novo vídeo não tem o tamanho esperado.
+other-rate = O novo vídeo não tem a taxa de quadros esperada.

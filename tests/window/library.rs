@@ -55,7 +55,7 @@ fn ada_fills_her_library_and_posts_from_it() {
     assert!(window.look_for("//*[@class='library-drop']").is_none(), "the overlay is gone");
     window.press(&[key::ENTER]);
     window.see("Already in the library as “rye.png”");
-    window.see("Sendoff cannot use this file. Add a JPEG, PNG, WebP or GIF.");
+    window.see("Sendoff cannot use this file. Add an image (JPEG, PNG, WebP, GIF, HEIC, AVIF) or a video (MP4, MOV, WebM, MKV).");
     window.see("1 added, 1 already in the library, 1 not added");
     window.find("//*[@id='add-close']").click();
     stand(&window, &["rye.png", "spelt.png", "wheat.png"]);

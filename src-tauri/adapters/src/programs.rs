@@ -6,7 +6,8 @@ use engine::ports::{Power, Programs};
 
 /// Folders in which people's package managers put programs, and which a program that was started by a click does not have on its
 /// path.
-const ELSEWHERE: &[&str] = if cfg!(target_os = "macos") { &["/opt/homebrew/bin", "/usr/local/bin"] } else { &[] };
+const ELSEWHERE: &[&str] =
+    if cfg!(target_os = "macos") { &["/opt/homebrew/bin", "/usr/local/bin", "/opt/local/bin"] } else { &[] };
 
 /// The built-in plug-ins, from the executable: on Windows and in a build folder, on Linux, and in a macOS bundle.
 const PLUGINS: [&str; 3] = ["sendoff-plugins", "../lib/Sendoff/sendoff-plugins", "../Resources/sendoff-plugins"];
@@ -38,6 +39,11 @@ impl Programs for SystemPrograms {
         }));
         // what lies in the folder that this process happens to be in is nobody's choice
         let absolute = folders.filter(|folder| folder.is_absolute());
+        // Homebrew keeps its fuller build off the path
+        let absolute = absolute.flat_map(|folder| {
+            let fuller = (name == "ffmpeg").then(|| folder.with_file_name("opt").join("ffmpeg-full/bin"));
+            fuller.into_iter().chain([folder])
+        });
         let bundled = self.bundled.iter().map(|folder| folder.join(format!("sendoff-{name}{EXE_SUFFIX}")));
         bundled
             .chain(absolute.map(|folder| folder.join(format!("{name}{EXE_SUFFIX}"))))
@@ -89,6 +95,18 @@ mod tests {
         assert_eq!(SystemPrograms { path, bundled: None }.find("ffmpeg-of-the-test"), Some(program));
         let path = std::env::join_paths([std::path::Path::new("."), folder.path()]).unwrap();
         assert_eq!(SystemPrograms { path, bundled: None }.find("Cargo.toml"), None, "not where the test runs");
+    }
+
+    #[test]
+    fn homebrews_fuller_ffmpeg_is_preferred() {
+        let prefix = tempfile::tempdir().unwrap();
+        let programs = SystemPrograms { path: prefix.path().join("bin").into(), bundled: None };
+        for folder in ["bin", "opt/ffmpeg-full/bin"].map(|folder| prefix.path().join(folder)) {
+            let program = folder.join(format!("ffmpeg{EXE_SUFFIX}"));
+            std::fs::create_dir_all(folder).unwrap();
+            std::fs::write(&program, "").unwrap();
+            assert_eq!(programs.find("ffmpeg"), Some(program));
+        }
     }
 
     #[test]

@@ -1,8 +1,13 @@
 //! Images, videos, attachments and the library.
 
 mod attachments;
+mod burned_subtitles;
 mod crops;
+#[cfg(unix)]
+mod ffmpeg_builds;
 pub mod films;
 mod library;
 pub mod pictures;
+mod subtitle_files;
 mod video_editor;
+mod video_sources;

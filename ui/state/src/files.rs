@@ -76,7 +76,7 @@ pub fn is_image(file: &File) -> bool {
 pub fn is_video(file: &File) -> bool {
     let name = file.name().to_lowercase();
     file.type_().starts_with("video/")
-        || [".mp4", ".m4v", ".mov", ".webm", ".mkv"].iter().any(|ending| name.ends_with(ending))
+        || [".mp4", ".m4v", ".mov", ".webm", ".mkv", ".mts", ".m2ts"].iter().any(|ending| name.ends_with(ending))
 }
 
 /// What a person stops: a video on its way in, wherever it is by then.

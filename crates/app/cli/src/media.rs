@@ -22,7 +22,9 @@ use crate::session;
 
 /// More than the engine accepts for an image, so that it refuses a larger file without all of it being read.
 const IMAGE_READ_MAX: u64 = 40 * 1024 * 1024;
-const VIDEO_EXTENSIONS: [&str; 5] = ["mp4", "m4v", "mov", "webm", "mkv"];
+/// With unsupported ones, which would otherwise be refused as images that are too large.
+const VIDEO_EXTENSIONS: &[&str] =
+    &["mp4", "m4v", "mov", "webm", "mkv", "avi", "mts", "m2ts", "ts", "mpg", "wmv", "flv", "mxf"];
 
 #[derive(Debug, Subcommand)]
 pub enum Task {

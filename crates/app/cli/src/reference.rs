@@ -27,7 +27,7 @@ const TOPICS: &[(&str, &[&str])] = &[
     ),
     ("Import and export", &["import", "service_import", "export", "transfers"]),
     ("Library and cards", &["library", "photos", "photo_groups", "image_cards", "attachments", "pictures"]),
-    ("Videos", &["videos", "video_editor", "playback"]),
+    ("Videos", &["videos", "video_editor", "playback", "ffmpeg"]),
     ("Accounts", &["accounts", "connection_check", "services", "network", "organisation_apps", "media_host"]),
     ("Personas and facts", &["personas", "website", "owners", "audiences", "facts", "dates"]),
     ("Inbox", &["inbox", "replies", "bursts", "inbox_insights"]),

@@ -1,9 +1,12 @@
 //! From a wire name and JSON to a handler and back. The table in [`contract`] is expanded here: a command without a
 //! handler does not compile.
 
+use contract::ffmpeg::WithWarnings;
 use contract::overdue::ListOverdue;
 use contract::personas::{FOR_PERSONA, follows_persona};
 use contract::program::{ChangeSettings, GetProgram};
+use contract::video_editor::EditVideo;
+use contract::videos::EncodeVideo;
 use contract::{ApiError, Code, Command};
 use engine_core::dispatch::{Answer, Call, Handle, read};
 use engine_core::settings;
@@ -39,7 +42,11 @@ pub(crate) async fn by_name(call: &Call, name: &str, mut body: Value) -> Result<
             }
         };
     }
-    let (access, start): (_, Start) = contract::commands!(dispatch);
+    let (access, start): (_, Start) = match name {
+        EditVideo::NAME => (EditVideo::ACCESS, start::<WithWarnings<EditVideo>, _>),
+        EncodeVideo::NAME => (EncodeVideo::ACCESS, start::<WithWarnings<EncodeVideo>, _>),
+        _ => contract::commands!(dispatch),
+    };
     let reply = call.guard(name, access, start(call, body)?).await?;
     Ok(if name == GetProgram::NAME { with_overdue(call, &reply).await.unwrap_or(reply) } else { reply })
 }

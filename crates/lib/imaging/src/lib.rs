@@ -92,6 +92,16 @@ fn cut_short(jpeg: &[u8]) -> bool {
     true
 }
 
+/// Matroska, WMV, FLV, MPEG, MXF, AVI, or a transport stream with or without a camcorder's time stamps.
+fn is_video(bytes: &[u8]) -> bool {
+    let starts = [b"\x1a\x45\xdf\xa3", b"\x30\x26\xb2\x75", b"FLV\x01", b"\0\0\x01\xba", b"\x06\x0e\x2b\x34"];
+    let has_packets = |first: usize, size: usize| (0..4).all(|index| bytes.get(first + index * size) == Some(&0x47));
+    starts.iter().any(|start| bytes.starts_with(*start))
+        || bytes.get(8..12).is_some_and(|kind| kind == b"AVI ")
+        || has_packets(0, 188)
+        || has_packets(4, 192)
+}
+
 /// What a file that is no image for the program is, as far as its first bytes tell.
 fn foreign(bytes: &[u8]) -> Problem {
     let brand = bytes.get(4..8).filter(|kind| *kind == b"ftyp").and_then(|_| bytes.get(8..12));
@@ -102,6 +112,7 @@ fn foreign(bytes: &[u8]) -> Problem {
         Some(b"heic" | b"heix" | b"hevc" | b"hevx" | b"heim" | b"heis" | b"mif1" | b"msf1") => Problem::Heic,
         Some(_) => Problem::Video,
         None if bytes.is_empty() => Problem::Empty,
+        None if is_video(bytes) => Problem::Video,
         None if says(b"<svg") => Problem::Svg,
         None if says(b"<html") || says(b"<!doctype") || says(b"<script") => Problem::WebPage,
         None => Problem::Unknown,

@@ -1,5 +1,7 @@
 //! The ffmpeg filter graph of an edit. Nothing that a user wrote goes into it.
 
+#![allow(deprecated, reason = "kept for programs that were built on 0.4.0")]
+
 use std::fmt::Write as _;
 
 use domain::clip::{Clip, Shape};
@@ -11,6 +13,7 @@ const TONE_MAP: &str = "zscale=t=linear:npl=100,format=gbrpf32le,zscale=p=bt709,
 /// Avoids a click at each cut.
 const FADE_MS: u32 = 10;
 
+#[deprecated(note = "it ignores pixel shape and further sound tracks; use the command `edit_video`")]
 #[derive(Debug, Clone)]
 pub struct Graph<'a> {
     pub clip: &'a Clip,

@@ -4,7 +4,7 @@
 use std::io::Cursor;
 
 use contract::BadFile;
-use domain::media::MediaType;
+use domain::media::{MediaType, Size};
 use domain::video::{AudioCodec, Video, VideoCodec};
 use matroska_demuxer::{MatroskaFile, TrackEntry, TrackType};
 
@@ -38,6 +38,7 @@ struct Film {
     extras: Vec<Element>,
     /// In the unit of the film.
     last_time: u64,
+    first_time: Option<u64>,
 }
 
 pub(super) fn look(disk: &mut Disk<'_>, keep_metadata: bool) -> Result<Found, Error> {
@@ -63,6 +64,7 @@ pub(super) fn look(disk: &mut Disk<'_>, keep_metadata: bool) -> Result<Found, Er
                 let after = head.get(1..3).and_then(|time| time.try_into().ok()).map_or(0, i16::from_be_bytes);
                 let time = cluster_time.saturating_add_signed(after.into());
                 film.last_time = film.last_time.max(time);
+                film.first_time = Some(film.first_time.map_or(time, |first| first.min(time)));
             }
             _ => {}
         }
@@ -99,9 +101,15 @@ fn facts(disk: &mut Disk<'_>, film: &Film) -> Result<Found, Error> {
     let side = |pixels: u64| u32::try_from(pixels).ok().filter(|side| *side <= u16::MAX.into());
     let (width, height) =
         side(pixels.pixel_width().get()).zip(side(pixels.pixel_height().get())).ok_or(BadFile::DamagedVideo)?;
+    let display = pixels.display_width().zip(pixels.display_height());
+    let display = display.and_then(|(wide, high)| side(wide.get()).zip(side(high.get())));
+    let pixel = display.map_or((1, 1), |(wide, high)| (wide * height, high * width));
+    let Size { width, height } = super::in_square_pixels(Size::new(width, height), pixel);
     let ticks = file.info().duration().filter(|ticks| ticks.is_finite() && *ticks > 0.0);
     #[expect(clippy::cast_precision_loss, reason = "a duration, to the millisecond")]
-    let ticks = ticks.unwrap_or(film.last_time as f64);
+    let (first, last) = (film.first_time.unwrap_or(0) as f64, film.last_time as f64);
+    // where times don't start at zero, some programs write the length and others the end
+    let ticks = ticks.map_or(last - first, |ticks| if ticks >= last { ticks - first } else { ticks });
     #[expect(clippy::cast_precision_loss, reason = "nanoseconds of one unit")]
     let ms = ticks * file.info().timestamp_scale().get() as f64 / 1_000_000.0;
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "the cast holds it within bounds")]

@@ -2,7 +2,7 @@
 //! `mp4-atom`.
 
 use contract::BadFile;
-use domain::media::MediaType;
+use domain::media::{MediaType, Size};
 use domain::video::{AudioCodec, Video, VideoCodec};
 use mp4_atom::{Atom, Decode, Esds, Mdhd, Mehd, Mvhd, Stts, Tfhd, Tkhd, Trex, Trun, TrunSamples, Visual};
 
@@ -40,6 +40,10 @@ pub(super) struct Track {
     mp3: bool,
     width: u16,
     height: u16,
+    /// A pixel's width to its height.
+    pixel: (u32, u32),
+    /// Before it starts, in the ticks of the whole file.
+    delay: u64,
     samples: u64,
     ticks: u64,
 }
@@ -117,9 +121,30 @@ fn track(header: &[u8], place: Piece<usize>) -> Result<Track, Error> {
         mp3: is_mp3(inside),
         width: visual.as_ref().map_or(0, |visual| visual.width),
         height: visual.as_ref().map_or(0, |visual| visual.height),
+        pixel: entry.and_then(|entry| pixel(header, entry)).unwrap_or((1, 1)),
+        delay: delay(header, place).unwrap_or(0),
         samples,
         ticks,
     })
+}
+
+fn number(bytes: &[u8], at: usize) -> Option<u32> {
+    bytes.get(at..)?.first_chunk().copied().map(u32::from_be_bytes)
+}
+
+/// From the box `pasp`, which follows the 78 bytes that every picture's entry starts with.
+fn pixel(header: &[u8], entry: Piece<usize>) -> Option<(u32, u32)> {
+    let pasp = find(header, Piece { body: entry.body + 78, ..entry }, b"pasp").ok()??;
+    let body = header.get(pasp.body..pasp.end)?;
+    number(body, 0).zip(number(body, 4))
+}
+
+/// The length of an empty edit at the start of a track.
+fn delay(header: &[u8], track: Piece<usize>) -> Option<u64> {
+    let elst = deep(header, track, &[b"edts", b"elst"]).ok()??;
+    let body = header.get(elst.body..elst.end)?;
+    let (high, at) = if body.first() == Some(&1) { (number(body, 8)?, 12) } else { (0, 8) };
+    (number(body, at + 4)? == u32::MAX).then_some(u64::from(high) << 32 | u64::from(number(body, at)?))
 }
 
 /// `mp4a` may hold MP3, which only its description (`esds`) tells.
@@ -155,19 +180,25 @@ fn facts(disk: &mut Disk<'_>, film: &Film) -> Result<Found, Error> {
         None => 0,
     };
     let film_ms = |ticks| millis(ticks, mvhd.timescale.into());
-    // a header that is written before the film says 0
-    let ways = [film_ms(mvhd.duration), film_ms(told), millis(ticks, scale), millis(shown.duration, scale)];
+    // players skip the time before the first track starts
+    let played = film.tracks.iter().filter(|track| matches!(&track.handler, b"vide" | b"soun"));
+    let delay = played.map(|track| track.delay).min().unwrap_or(0);
+    // the header's duration leaves out the fragments that follow it
+    let stated = film_ms(mvhd.duration).saturating_sub(film_ms(delay));
+    let stated = if samples > shown.samples && stated < millis(ticks, scale) { 0 } else { stated };
+    let ways = [stated, film_ms(told), millis(ticks, scale), millis(shown.duration, scale)];
     let duration_ms = ways.into_iter().find(|ms| *ms > 0).ok_or(BadFile::DamagedVideo)?;
     let rate = samples.saturating_mul(scale).saturating_mul(1_000).checked_div(ticks).unwrap_or(0);
     let sound = film.tracks.iter().find(|track| track.handler == *b"soun");
-    let (width, height) = if shown.turned { (shown.height, shown.width) } else { (shown.width, shown.height) };
+    let size = super::in_square_pixels(Size::new(shown.width.into(), shown.height.into()), shown.pixel);
+    let (width, height) = if shown.turned { (size.height, size.width) } else { (size.width, size.height) };
     let brand = film.pieces.first().filter(|piece| piece.kind == *b"ftyp").map(|piece| piece.body);
     let brand = brand.map(|at| disk.up_to(at, 4)).transpose()?;
     Ok(Found {
         // without a brand it is older than MP4
         kind: if brand.as_deref().is_none_or(|brand| brand == b"qt  ") { MediaType::Mov } else { MediaType::Mp4 },
-        width: width.into(),
-        height: height.into(),
+        width,
+        height,
         video: Video {
             duration_ms,
             codec: codec(&shown.entry),

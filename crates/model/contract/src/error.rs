@@ -84,7 +84,7 @@ pub enum Code {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum BadFile {
-    #[error("This file is empty. Add a JPEG, PNG, WebP or GIF.")]
+    #[error("This file is empty. Add an image or a video.")]
     Empty,
     #[error("This file is larger than 30 MB. Make it smaller and add it again.")]
     ManyBytes,
@@ -122,9 +122,11 @@ pub enum BadFile {
     Svg,
     #[error("This is a web page, not an image. Save the image from the page and add that.")]
     WebPage,
-    #[error("This type of image is not supported. Add a JPEG, PNG, WebP or GIF.")]
+    #[error("This type of image is not supported. Add a JPEG, PNG, WebP, GIF, HEIC or AVIF.")]
     Unsupported,
-    #[error("Sendoff cannot use this file. Add a JPEG, PNG, WebP or GIF.")]
+    #[error(
+        "Sendoff cannot use this file. Add an image (JPEG, PNG, WebP, GIF, HEIC, AVIF) or a video (MP4, MOV, WebM, MKV)."
+    )]
     Unknown,
     #[error("This image cannot be made small enough for the networks. Add a smaller one.")]
     Incompressible,

@@ -34,6 +34,7 @@ mod error;
 mod event;
 pub mod export;
 pub mod facts;
+pub mod ffmpeg;
 pub mod guests;
 pub mod hashtags;
 pub mod ideas;

@@ -53,7 +53,7 @@ pub struct AbandonVideo {
 }
 
 /// Re-encodes a video to fit `room`, and adds the copy to the library. The reply comes when it is done, which may take
-/// long.
+/// long. Its `warnings` say what differs.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EncodeVideo {

@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use contract::changes::Undo;
+use contract::ffmpeg::WithWarnings;
 use contract::library::{AddMedia, FitImage, GetMedia};
 use contract::posts::{ImageTaken, ImportImage};
 use contract::videos::{EncodeProgress, EncodeState, EncodeVideo};
@@ -243,13 +244,14 @@ pub fn reencode(
                 });
             })
         };
-        let made = call(EncodeVideo { media: image.media, room, cut }).await;
+        let made = call(WithWarnings(EncodeVideo { media: image.media, room, cut })).await;
         drop(asking);
         STOPS.with(|stops| stops.borrow_mut().remove(&id));
         match made {
             // it stays in the library, and the post as it was
             Ok(_) if stop.is_asked() => sheet.tell_upload(Action::Remove(id)),
             Ok(made) => {
+                crate::screens::video_editor::show_warnings(&toaster, &made.warnings);
                 let new = Image { media: made.media.id, alt: image.alt.clone() };
                 known.emit(made.media);
                 // it may have gone elsewhere meanwhile, alone or with its part

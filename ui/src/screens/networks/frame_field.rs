@@ -77,7 +77,7 @@ pub fn FramePicker(props: &Props) -> Html {
             </>
         };
         let picture = match (&query.error, &query.data) {
-            (Some(error), _) if error.code != Code::ProgramMissing => html! { <p role="alert">{ texts.error(error) }</p> },
+            (Some(error), _) if error.code != Code::ProgramMissing || error.detail.is_some() => html! { <p role="alert">{ texts.error(error) }</p> },
             (Some(_), _) => html! { <p>{ if props.needs_picture { t.frame_needs_ffmpeg() } else { t.frame_without_ffmpeg() } }</p> },
             (None, frame) => html! {
                 <span class="uncut">if let Some(frame) = frame { <img class="picture" src={frame.data_url.clone()} alt={t.cover()} /> }</span>

@@ -1,5 +1,7 @@
 //! Trims, crops and subtitles a video. The result is a new file in the library.
 
+mod caption;
+mod ffmpeg;
 mod job;
 mod library;
 mod settings;
@@ -7,22 +9,27 @@ mod stage;
 mod subtitles;
 mod timeline;
 mod transcript;
+mod warnings;
 
+use contract::ffmpeg::WithWarnings;
+use contract::personas::ForPersona;
 use contract::video_editor::{EditVideo, SaveCaptionFile};
 use domain::clip::{Shape, Span};
 use domain::media::Media;
 use ui_state::screens::video_editor::clock;
 use yew::prelude::*;
 
+pub use self::ffmpeg::FfmpegSetting;
 use self::job::JobProgress;
 pub use self::library::EditInLibrary;
 pub use self::settings::SpeechSettings;
 use self::stage::{Seek, Stage};
 use self::subtitles::use_subtitles;
 use self::transcript::TranscriptPanel;
-use crate::backend::{call, use_action};
+pub use self::warnings::show_warnings;
+use crate::backend::{PersonaScope, call, use_action};
 use crate::components::{Button, Dialog, Look, Notice, NoticeTone, Segmented, Switch};
-use crate::i18n::use_texts;
+use crate::frame::context::use_frame;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Edited {
@@ -48,7 +55,7 @@ pub struct Props {
 
 #[component]
 pub fn VideoEditor(props: &Props) -> Html {
-    let texts = use_texts();
+    let (texts, _, toaster) = use_frame();
     let (t, media) = (texts.video_editor, props.media.id);
     let duration_ms = props.media.video.map_or(0, |video| u32::try_from(video.duration_ms).unwrap_or(u32::MAX));
     let whole = Span { start_ms: 0, end_ms: duration_ms };
@@ -80,13 +87,15 @@ pub fn VideoEditor(props: &Props) -> Html {
     let is_cut = clip.spans() != [whole];
     let changes_video = is_cut || shape.is_some() || burn;
 
+    // in Compose it is the post's persona, whose brand the preview shows
+    let PersonaScope(for_persona) = use_context::<PersonaScope>().unwrap_or_default();
     let save = {
         let (saving, subtitles, ondone, source) =
             (saving.clone(), subtitles.clone(), props.ondone.clone(), props.media.clone());
         let Span { start_ms, end_ms } = *trim;
         let edit = EditVideo {
             start_ms,
-            end_ms: Some(end_ms),
+            end_ms: (end_ms < duration_ms).then_some(end_ms),
             shape: *shape,
             position: *position,
             burn_subtitles: burn,
@@ -95,10 +104,13 @@ pub fn VideoEditor(props: &Props) -> Html {
         Callback::from(move |_: MouseEvent| {
             let (subtitles, ondone, is_open, edit) = (subtitles.clone(), ondone.clone(), is_open.clone(), edit.clone());
             let mut edited = Edited { media: source.clone(), undo: None, caption_file: None };
+            let toaster = toaster.clone();
             saving.try_spawn(async move {
                 let sentences = subtitles.transcript().chosen_in(&subtitles.save().await?);
                 if changes_video && *is_open.borrow() {
-                    let made = call(EditVideo { sentences, ..edit }).await?;
+                    let made = call(ForPersona { for_persona, command: WithWarnings(EditVideo { sentences, ..edit }) })
+                        .await?;
+                    show_warnings(&toaster, &made.warnings);
                     (edited.media, edited.undo) = (made.media, made.undo);
                 }
                 if with_file && *is_open.borrow() {

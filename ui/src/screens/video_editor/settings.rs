@@ -1,8 +1,8 @@
 //! The speech model and whisper.cpp in the AI settings.
 
-use contract::Code;
 use contract::models::{DeleteModel, InstallModel};
 use contract::video_editor::{ChangeVideoTools, GetVideoTools, VideoProblem};
+use contract::{Code, Command};
 use yew::prelude::*;
 
 use crate::backend::{use_action, use_query};
@@ -71,8 +71,8 @@ pub fn SpeechSettings() -> Html {
             <details class="own-server">
                 <summary id="speech-paths">{ t.paths() }</summary>
                 <div class="stack">
-                    <PathField id="whisper-cli" label={t.program_path()} path={tools.whisper_cli.clone().unwrap_or_default()} command={program} />
-                    <PathField id="speech-model-file" label={t.model_path()} path={tools.model_file.clone().unwrap_or_default()} command={model} />
+                    <PathField<ChangeVideoTools> id="whisper-cli" label={t.program_path()} path={tools.whisper_cli.clone().unwrap_or_default()} command={program} />
+                    <PathField<ChangeVideoTools> id="speech-model-file" label={t.model_path()} path={tools.model_file.clone().unwrap_or_default()} command={model} />
                 </div>
             </details>
         </div>
@@ -80,15 +80,17 @@ pub fn SpeechSettings() -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct PathProps {
-    id: AttrValue,
-    label: AttrValue,
-    path: String,
-    command: Callback<String, ChangeVideoTools>,
+pub(super) struct PathProps<C: PartialEq> {
+    pub id: AttrValue,
+    pub label: AttrValue,
+    #[prop_or_default]
+    pub hint: AttrValue,
+    pub path: String,
+    pub command: Callback<String, C>,
 }
 
 #[component]
-fn PathField(props: &PathProps) -> Html {
+pub(super) fn PathField<C: Command<Reply = ()> + PartialEq>(props: &PathProps<C>) -> Html {
     let (texts, _, toaster) = use_frame();
     let (typed, action) = (use_state_eq(|| None::<String>), use_action());
     let save = {
@@ -104,7 +106,7 @@ fn PathField(props: &PathProps) -> Html {
     };
     let error = action.error().map(|error| AttrValue::from(texts.error(error)));
     html! {
-        <Field id={props.id.clone()} label={props.label.clone()} error={error.clone()}>
+        <Field id={props.id.clone()} label={props.label.clone()} hint={props.hint.clone()} error={error.clone()}>
             <div class="row" onfocusout={save.reform(|_: FocusEvent| ())}>
                 <TextInput id={props.id.clone()} class="grow" value={(*typed).clone().unwrap_or_else(|| props.path.clone())} wrong={error.is_some()}
                     oninput={typed.setter().to_callback().reform(Some)} onenter={save.clone()} />

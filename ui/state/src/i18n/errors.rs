@@ -63,7 +63,10 @@ impl ErrorsTexts {
             ApiError { machine: Some(problem), .. } => self.root().machine.problem(*problem).to_owned(),
             ApiError { backup: Some(_), message, .. } | ApiError { plugin: Some(_), message, .. } => message.clone(),
             ApiError { input: Some(input), .. } => self.input(input),
-            ApiError { code, .. } => self.code(*code).to_owned(),
+            ApiError { code, .. } => match contract::ffmpeg::FfmpegProblem::of(error) {
+                Some(problem) => self.root().video_editor.ffmpeg_problem(problem),
+                None => self.code(*code).to_owned(),
+            },
         }
     }
 

@@ -39,7 +39,7 @@ async fn get_video_tools(call: &Call, _: GetVideoTools) -> Result<VideoTools, Ap
     let (engine, model) = (&*call.engine, catalogue::speech_model());
     let (config, shown) = (config::read(engine).await?, |path: PathBuf| path.display().to_string());
     Ok(VideoTools {
-        ffmpeg: ffmpeg::find(&engine.ports).is_some(),
+        ffmpeg: ffmpeg::find(engine).is_some(),
         whisper_cli: program(engine, &config).map(shown),
         model: install::view(engine, [&model.id, &model.name, &model.licence], &[&model.weights]),
         model_file: own_model(&config).map(shown),

@@ -81,7 +81,7 @@ pub(crate) async fn extract_or_recognise(
     bytes: Vec<u8>,
     content_type: String,
 ) -> Result<Result<Page, SourceProblem>, ApiError> {
-    let (language, decoders) = (engine.texts().language, engine_media::images::decoders(&engine.ports));
+    let (language, decoders) = (engine.texts().language, engine_media::images::decoders(engine));
     let reading = blocking(move || match contents(&name, &bytes, &content_type) {
         Ok((title, contents)) => Ok(Input::Document { title, contents, bytes }),
         Err(SourceProblem::Unsupported) => match imaging::take_with(&bytes, false, &decoders) {

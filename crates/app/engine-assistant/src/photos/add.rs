@@ -53,7 +53,7 @@ pub(super) async fn check_right(engine: &Engine) -> Result<(), ApiError> {
 /// Blocks.
 fn store(engine: &Engine, name: &str, bytes: &[u8], modified: Option<Timestamp>) -> Result<Stored, ApiError> {
     let (now, zone) = (engine.now(), engine.time_zone());
-    let photo = Photo::take(bytes, &images::decoders(&engine.ports)).map_err(images::refusal)?;
+    let photo = Photo::take(bytes, &images::decoders(engine)).map_err(images::refusal)?;
     let image = images::described(photo.image, name, now);
     images::store(&engine.content_folder(), &image)?;
     let media = Media { name: named_for(&image.media.name, image.media.kind), ..image.media };

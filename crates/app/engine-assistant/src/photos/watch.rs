@@ -175,7 +175,7 @@ async fn add_new(
     photos.sort_by(|one, other| (one.modified, &one.path).cmp(&(other.modified, &other.path)));
     (reply.waiting, reply.videos, watched.entries) = (unfinished + placeholders.len(), videos, entries);
 
-    let decoders = if photos.is_empty() { imaging::Decoders::default() } else { images::decoders(&engine.ports) };
+    let decoders = if photos.is_empty() { imaging::Decoders::default() } else { images::decoders(engine) };
     let refused = BTreeMap::from_iter(std::mem::take(&mut watched.refused));
     let (incomplete, now) = (BTreeMap::from_iter(std::mem::take(&mut watched.incomplete)), engine.now());
     let settled = std::mem::take(&mut watched.arriving);

@@ -101,8 +101,8 @@ pub(super) async fn fetch(
         staging: Arc::clone(staging),
         documents: call.host.documents().to_owned(),
         beside,
-        ffmpeg: ffmpeg::find(&engine.ports),
-        decoders: images::decoders(&engine.ports),
+        ffmpeg: ffmpeg::find(engine),
+        decoders: images::decoders(engine),
         places: Arc::clone(call.host.image_places()),
         now: engine.now(),
     };

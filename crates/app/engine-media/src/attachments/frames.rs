@@ -3,34 +3,32 @@
 use std::sync::atomic::AtomicBool;
 
 use contract::attachments::{FileAdded, GetVideoFrame, SaveVideoFrame, VideoFrame};
-use contract::{ApiError, BadFile, Code};
+use contract::{ApiError, Code};
 use domain::id::MediaId;
 use domain::media::{Fit, Media, MediaType};
 use engine_core::dispatch::{Call, handler};
 use imaging::PREVIEW_SIDE;
 
 use super::{add_to_library, store_file};
-use crate::videos::ffmpeg;
+use crate::videos::{ffmpeg, measured_video};
 use crate::{images, thumbnails};
 
 /// The width that YouTube recommends for thumbnails, in pixels.
 const COVER_WIDTH: u32 = 1_280;
-/// The last frame begins before the video ends, and ffmpeg finds none after it.
-const STEP_BACK_MS: u32 = 500;
 
 /// The video and its frame as a PNG.
 #[boxed::boxed]
 pub async fn video_frame(call: &Call, id: MediaId, at_ms: u32, width: u32) -> Result<(Media, Vec<u8>), ApiError> {
     let media = super::fetch(&call.engine, id).await?;
     let video = media.video.ok_or_else(|| ApiError::new(Code::BadRequest, "This file isn't a video."))?;
+    let video = if u64::from(at_ms) < video.duration_ms { video } else { measured_video(call, id).await?.1 };
     if u64::from(at_ms) >= video.duration_ms {
         return Err(ApiError::new(Code::BadRequest, format!("This video ends after {} ms.", video.duration_ms)));
     }
-    let program = ffmpeg::find(&call.engine.ports).ok_or_else(ffmpeg::missing)?;
+    let program = ffmpeg::find(&call.engine).ok_or_else(ffmpeg::missing)?;
     let folder = call.engine.content_folder();
     call.decoding(move || {
-        let frame = |at_ms: u32| ffmpeg::frame(&program, &folder, &media, at_ms.into(), width, &AtomicBool::new(false));
-        let png = frame(at_ms).or_else(|| frame(at_ms.saturating_sub(STEP_BACK_MS))).ok_or(BadFile::DamagedVideo)?;
+        let png = ffmpeg::frame(&program, &folder, &media, at_ms, width, &AtomicBool::new(false))?;
         Ok((media, png))
     })
     .await

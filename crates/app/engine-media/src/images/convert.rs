@@ -3,8 +3,8 @@
 use contract::{ApiError, BadFile};
 use domain::id::MediaId;
 use domain::media::{Fit, Media, MediaType, Size};
+use engine_core::engine::Engine;
 use engine_core::errors::storage_io;
-use engine_core::ports::Ports;
 use imaging::{Decoders, Edit, Format, Problem, Retouch, STORED_SIDE};
 use jiff::Timestamp;
 
@@ -32,8 +32,10 @@ pub fn take(name: &str, bytes: &[u8], keep_metadata: bool, now: Timestamp) -> Re
 }
 
 /// The installed programs that decode HEIC and AVIF.
-pub fn decoders(ports: &Ports) -> Decoders {
-    Decoders::find(|name| ports.programs.find(name))
+pub fn decoders(engine: &Engine) -> Decoders {
+    Decoders::find(|name| {
+        if name == "ffmpeg" { crate::videos::ffmpeg::find(engine) } else { engine.ports.programs.find(name) }
+    })
 }
 
 /// As [`take`], for a file that the user chose: it may also be HEIC or AVIF. Blocks.

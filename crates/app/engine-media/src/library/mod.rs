@@ -57,7 +57,7 @@ async fn take_in(call: &Call, name: String, data: String, keep_metadata: bool) -
     // two at a time: each may take 256 MiB while it is decoded
     let place = call.host.image_places().acquire().await.map_err(|error| internal(&error))?;
     let (folder, now) = (call.engine.content_folder(), call.engine.now());
-    let decoders = images::decoders(&call.engine.ports);
+    let decoders = images::decoders(&call.engine);
     let taking = blocking(move || {
         let bytes = BASE64.decode(data.as_bytes()).map_err(|error| {
             ApiError::new(Code::BadRequest, "The image is incomplete. Add it again.").with_detail(error.to_string())

@@ -5,6 +5,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
+use contract::ffmpeg::{VideoMade, VideoWarning, WithWarnings};
 use contract::library::MediaRead;
 use contract::posts::ImageSize;
 use contract::video_editor::VideoProblem;
@@ -21,7 +22,8 @@ use engine_core::dispatch::{Call, handler};
 use engine_core::files::Folder;
 
 use super::ffmpeg::{self, Encode, Encodes};
-use super::{Incoming, Staging};
+use super::input::Input;
+use super::{Staging, encoding};
 use crate::library::{Reading, shelved};
 use crate::{attachments, images, videos};
 
@@ -54,7 +56,7 @@ pub(super) async fn with_ffmpeg<T: Send + 'static>(
     media: &Media,
     work: impl FnOnce(&Path, &Folder, &Encode) -> Result<T, ApiError> + Send + 'static,
 ) -> Result<T, ApiError> {
-    let program = ffmpeg::find(&call.engine.ports).ok_or(VideoProblem::NoFfmpeg)?;
+    let program = ffmpeg::find(&call.engine).ok_or(VideoProblem::NoFfmpeg)?;
     let (folder, encode) = (call.engine.content_folder(), self::encodes(call).begin(media.id)?);
     let _job = Job { call, media: media.id };
     tokio::select! {
@@ -68,18 +70,18 @@ pub(super) async fn with_ffmpeg<T: Send + 'static>(
     blocking(move || work(&program, &folder, &encode)).await?
 }
 
-async fn encode(call: &Call, media: &Media, command: &EncodeVideo) -> Result<Media, ApiError> {
-    ffmpeg::find(&call.engine.ports).ok_or_else(ffmpeg::missing)?;
+async fn encode(call: &Call, media: &Media, command: &EncodeVideo) -> Result<(Media, Vec<VideoWarning>), ApiError> {
+    ffmpeg::find(&call.engine).ok_or_else(ffmpeg::missing)?;
     let (from, source, now) = (media.clone(), media.clone(), call.engine.now());
     let EncodeVideo { room, cut, .. } = *command;
     let encoding = with_ffmpeg(call, media, move |program, folder, encode| {
-        let media = ffmpeg::as_video(source, folder)?;
-        let made = ffmpeg::encode(program, folder, &media, room, cut, encode)?;
-        let video = Incoming { stop: Arc::clone(&encode.stop), ..Incoming::new(made, named_mp4(&media.name)) };
-        videos::take_in(video, folder, Some(program), now)
+        let media = encoding::as_video(source, folder)?;
+        let input = Input::open(program, folder, &media, 0, &encode.stop)?;
+        let (plan, name) = (encoding::fit(&input, room, cut), named_mp4(&media.name));
+        encoding::write(&input, &plan, None, room.bytes, encode)?.store(&input, &plan, name, now, encode)
     });
-    let made = encoding.await?;
-    Ok(Media { alt: from.alt, folder: from.folder, tags: from.tags, ..made })
+    let (made, warnings) = encoding.await?;
+    Ok((Media { alt: from.alt, folder: from.folder, tags: from.tags, ..made }, warnings))
 }
 
 #[handler]
@@ -114,7 +116,7 @@ async fn append_video(call: &Call, command: AppendVideo) -> Result<(), ApiError>
 async fn finish_video(call: &Call, command: FinishVideo) -> Result<MediaRead, ApiError> {
     let staged = staging(call).finish(command.upload)?;
     let (folder, now) = (call.engine.content_folder(), call.engine.now());
-    let ffmpeg = ffmpeg::find(&call.engine.ports);
+    let ffmpeg = ffmpeg::find(&call.engine);
     let taken = blocking(move || videos::take_in(staged.into_incoming(&folder)?, &folder, ffmpeg.as_deref(), now));
     let taken = taken.await;
     staging(call).over(command.upload);
@@ -139,16 +141,23 @@ fn named_mp4(name: &str) -> String {
 
 #[handler]
 async fn encode_video(call: &Call, command: EncodeVideo) -> Result<Encoded, ApiError> {
+    call.handle(WithWarnings(command)).await.map(|made| Encoded { media: made.media })
+}
+
+#[handler]
+async fn encode_video_with_warnings(call: &Call, command: WithWarnings<EncodeVideo>) -> Result<VideoMade, ApiError> {
+    let WithWarnings(command) = command;
     let media = call.engine.media(command.media).await?;
     if media.video.is_none() && media.kind != domain::media::MediaType::Gif {
         return Err(Reject::NotFound.into());
     }
-    let made = call.own_file(self::encode(call, &media, &command).await?);
+    let (made, warnings) = self::encode(call, &media, &command).await?;
+    let made = call.own_file(made);
     if let Some(known) = shelved(call, made.id).await? {
-        return Ok(Encoded { media: known });
+        return Ok(VideoMade::new(known, None, warnings));
     }
-    call.engine.mutate(Mutation::ImportMedia { media: vec![made.clone()] }).await?;
-    Ok(Encoded { media: made })
+    let done = call.engine.mutate(Mutation::ImportMedia { media: vec![made.clone()] }).await?;
+    Ok(VideoMade::new(made, done.undo(), warnings))
 }
 
 #[handler]

@@ -1,53 +1,50 @@
 //! Trims and crops a video, and burns in its subtitles.
 
-use std::fs::File;
-use std::io::Read as _;
-use std::path::Path;
-use std::process::Stdio;
-use std::sync::Arc;
-use std::time::Duration;
-
-use contract::posts::ImageSize;
+use contract::ApiError;
+use contract::ffmpeg::{VideoMade, WithWarnings};
 use contract::video_editor::{EditVideo, VideoEdited, VideoProblem};
-use contract::{ApiError, BadFile};
 use domain::Mutation;
 use domain::clip::{Clip, Span};
 use domain::document::subtitles::{Sentence, Subtitles};
-use domain::media::{Media, MediaType};
+use domain::media::{Media, MediaType, Size};
 use domain::owners::Owners;
-use domain::text::film::VideoRoom;
 use domain::video::Video;
 use engine_core::dispatch::{Call, handler};
-use engine_core::errors::{storage, storage_io};
-use engine_core::files::Folder;
-use video::graph::Graph;
+use engine_core::errors::storage;
 
+use super::burn::Burn;
 use super::commands::with_ffmpeg;
-use super::ffmpeg::{self, Encode};
-use super::loopback::Server;
-use super::{Incoming, subtitles, take_in};
-use crate::images;
+use super::description::Description;
+use super::input::{Input, Plan};
+use super::{encoding, measured_video, subtitles};
 use crate::library::shelved;
-
-const PROBE_TIMEOUT: Duration = Duration::from_secs(60);
 
 #[handler]
 async fn edit_video(call: &Call, command: EditVideo) -> Result<VideoEdited, ApiError> {
-    let (source, video) = subtitles::video(call, command.media).await?;
+    call.handle(WithWarnings(command)).await.map(|made| VideoEdited { media: made.media, undo: made.undo })
+}
+
+#[handler]
+async fn edit_video_with_warnings(call: &Call, command: WithWarnings<EditVideo>) -> Result<VideoMade, ApiError> {
+    let WithWarnings(command) = command;
+    let (source, video) = measured_video(call, command.media).await?;
     let subtitles = subtitles::subtitles(call, source.id).await?;
     let clip = clip(&command, video, &subtitles.sentences)?;
     let sentences = clip.retime(&subtitles.sentences);
-    if command.burn_subtitles && subtitles.sentences.is_empty() {
+    if command.burn_subtitles && subtitles.sentences.iter().all(|one| u64::from(one.start_ms) >= video.duration_ms) {
         return Err(VideoProblem::NoSubtitles.into());
     }
     let burned = if command.burn_subtitles { sentences.clone() } else { Vec::new() };
     let burned_in = subtitles.burned_in || !burned.is_empty();
+    let burn = Burn::of(call, &source, burned).await?;
     let (name, now, from) = (edited_name(&source.name), call.engine.now(), source.clone());
     let rendering = with_ffmpeg(call, &source, move |program, folder, progress| {
-        let file = render(program, folder, &from, &command, &clip, &burned, progress)?;
-        take_in(Incoming { stop: Arc::clone(&progress.stop), ..Incoming::new(file, name) }, folder, Some(program), now)
+        let start_ms = clip.spans().first().map_or(0, |span| span.start_ms);
+        let input = Input::open(program, folder, &from, start_ms, &progress.stop)?;
+        let (plan, bytes) = (plan(&input.description, &command, &clip), Video::BYTES_MAX as u32);
+        encoding::write(&input, &plan, burn, bytes, progress)?.store(&input, &plan, name, now, progress)
     });
-    let made = rendering.await?;
+    let (made, warnings) = rendering.await?;
     let (id, owners) = (made.id, owners_of_copy(call, &source).await?);
     let (media, undo) = match shelved(call, id).await? {
         Some(known) => (known, None),
@@ -61,7 +58,7 @@ async fn edit_video(call: &Call, command: EditVideo) -> Result<VideoEdited, ApiE
         let subtitles = Subtitles { video: Some(id), sentences, burned_in };
         call.engine.save_document(Some(Subtitles::id_of(id)), &subtitles, None).await?;
     }
-    Ok(VideoEdited { media, undo })
+    Ok(VideoMade::new(media, undo, warnings))
 }
 
 /// What is made of a client's video is that client's too, whichever persona is chosen.
@@ -95,69 +92,12 @@ fn edited_name(name: &str) -> String {
     format!("{stem}{SUFFIX}.{}", MediaType::Mp4.extension())
 }
 
-/// `burned` are the subtitles to draw, at their times in the clip.
-fn render(
-    program: &Path,
-    folder: &Folder,
-    media: &Media,
-    edit: &EditVideo,
-    clip: &Clip,
-    burned: &[Sentence],
-    progress: &Encode,
-) -> Result<File, ApiError> {
-    let video = media.video.ok_or(BadFile::Video)?;
-    if !burned.is_empty() && !has_filter(program, "subtitles", progress)? {
-        return Err(VideoProblem::NoLibass.into());
-    }
-    let graph = Graph {
-        clip,
-        size: media.size(),
-        rate: video.rate,
-        has_audio: video.audio.is_some(),
-        shape: edit.shape,
-        position: edit.position,
-        // without zimg the copy stays HDR
-        tone_map: is_hdr(program, folder, media, progress)? && has_filter(program, "zscale", progress)?,
-    };
-    let (mut command, mut server) = ffmpeg::command(program, folder, media, Some(format!("{}ms", graph.seek_ms())))?;
-    let mut url = None;
-    // served from memory, so that no plain copy is written and no path has to be escaped
-    if !burned.is_empty() {
-        if server.is_none() {
-            let path = images::path(folder, media.id, ImageSize::Full);
-            server = Some(Server::start(folder.files.clone(), path).map_err(|error| storage_io(&error))?);
-        }
-        let script = video::ass::script(burned, graph.output());
-        url = server.as_ref().map(|server| server.offer_subtitles(&mut command, script));
-    }
-    let duration_ms = u64::from(clip.duration_ms());
-    command.args(["-filter_complex", &graph.build(url.as_deref()), "-map", "[v]"]);
-    if graph.has_audio {
-        command.args(["-map", "[a]"]);
-    }
-    if graph.tone_map {
-        command.args(["-colorspace", "bt709", "-color_primaries", "bt709", "-color_trc", "bt709"]);
-    }
-    command.args(["-t", &format!("{duration_ms}ms")]);
-    let room = VideoRoom { bytes: u32::try_from(Video::BYTES_MAX).unwrap_or(u32::MAX), ..VideoRoom::ANY };
-    ffmpeg::write_mp4(command, folder, ffmpeg::bit_rate(room, duration_ms)?, duration_ms, progress)
-}
-
-fn has_filter(program: &Path, name: &str, progress: &Encode) -> Result<bool, ApiError> {
-    let mut command = ffmpeg::piped(program);
-    command.args(["-hide_banner", "-filters"]).stdin(Stdio::null());
-    let list = ffmpeg::run(&mut command, PROBE_TIMEOUT, &progress.stop, |mut output| {
-        let mut list = String::new();
-        let _ = output.read_to_string(&mut list);
-        list
-    })?;
-    Ok(list.lines().any(|line| line.split_whitespace().nth(1) == Some(name)))
-}
-
-/// Without an output, ffmpeg only describes its input.
-fn is_hdr(program: &Path, folder: &Folder, media: &Media, progress: &Encode) -> Result<bool, ApiError> {
-    let (mut command, _server) = ffmpeg::command(program, folder, media, None)?;
-    let ended = ffmpeg::supervise(command.args(["-loglevel", "info"]), &[], PROBE_TIMEOUT, &progress.stop, drop)?;
-    let stream = ended.log.lines().find(|line| line.contains("Stream #") && line.contains("Video:"));
-    Ok(stream.is_some_and(|line| line.contains("smpte2084") || line.contains("arib-std-b67")))
+fn plan(source: &Description, edit: &EditVideo, clip: &Clip) -> Plan {
+    // H.264 needs even sides
+    let [width, height] = [source.size.width, source.size.height].map(|side| (side & !1).max(2));
+    let size = edit.shape.map_or(Size::new(width, height), |shape| shape.output(source.size));
+    let crop = edit.shape.map(|shape| shape.frame(source.size, edit.position));
+    // cuts and subtitles need frames, even in a slide show
+    let rate = if source.rate < 23_000 { 30_000 } else { source.rate.min(60_000) };
+    Plan { spans: clip.spans().to_vec(), crop, size, frame: size, rate }
 }

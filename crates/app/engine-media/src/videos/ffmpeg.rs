@@ -1,43 +1,37 @@
-//! ffmpeg, where it is installed: makes a still of a video, and codes one anew so that networks take it. It is a program beside
-//! this one, started without a shell, with bounded arguments and a time limit; it may read the one file it is given, and
-//! nothing of the network.
+//! Runs ffmpeg: without a shell, with bounded arguments and a time limit. It may read the one file that it is given, and nothing
+//! from the network.
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
-use std::fs::File;
-use std::io::{BufRead, BufReader, Read, Write};
-use std::path::{Path, PathBuf};
+use std::io::{Read, Write};
+use std::path::Path;
 use std::process::{Child, ChildStdout, Command, Stdio};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
+use contract::ffmpeg::FfmpegProblem;
 use contract::posts::ImageSize;
 use contract::{ApiError, BadFile, Code};
 use domain::id::MediaId;
 use domain::media::{Media, MediaType};
-use domain::text::film::VideoRoom;
-use domain::video::{Video, VideoCodec};
 use engine_core::errors::{internal, storage_io};
 use engine_core::files::Folder;
-use engine_core::ports::Ports;
 
+use super::input::Input;
 use super::loopback::Server;
-use super::{staged, stopped};
+pub use super::program::find;
+use super::stopped;
 use crate::images;
 
-const STILL_WITHIN: Duration = Duration::from_secs(20);
-/// Bytes of a still, and of what ffmpeg has to say about a fault.
-const STILL_MAX: u64 = 24 * 1024 * 1024;
-const FAULT_MAX: u64 = 16 * 1024;
-const LOOK_MS: u64 = 50;
+/// Bytes of what ffmpeg says about a video or a fault.
+const FAULT_MAX: u64 = 1024 * 1024;
+const LOOK_MS: u64 = 10;
+/// What its versions say when a part was left out of the build.
+const NOT_BUILT_IN: [&str; 5] =
+    ["No such filter", "Unknown encoder", "no decoder found", ") not found for input stream", "Protocol not found"];
 /// Videos that are coded at once: each takes all processors.
 const MOST: usize = 2;
-
-/// Bits of the sound in a second; of the picture at least, and at most.
-const AUDIO_BITS: u64 = 128_000;
-const VIDEO_BITS_LEAST: u64 = 100_000;
-const VIDEO_BITS_MOST: u64 = 12_000_000;
 
 pub(crate) fn missing() -> ApiError {
     ApiError::new(
@@ -45,11 +39,6 @@ pub(crate) fn missing() -> ApiError {
         "Sendoff re-encodes videos with ffmpeg, which is not installed on this computer. Install it (Linux: your system's \
          package ffmpeg; macOS: brew install ffmpeg; Windows: winget install ffmpeg) and try again.",
     )
-}
-
-/// The program, if it is installed.
-pub fn find(ports: &Ports) -> Option<PathBuf> {
-    ports.programs.find("ffmpeg")
 }
 
 /// What is being coded anew, by the file it is made of.
@@ -113,9 +102,10 @@ impl Drop for Running {
 }
 
 /// A path as an argument that is no option and no address.
-fn file(path: &Path) -> OsString {
+pub(super) fn file(path: &Path) -> OsString {
     let mut argument = OsString::from("file:");
-    argument.push(path);
+    // ffmpeg may run in another folder
+    argument.push(std::path::absolute(path).as_deref().unwrap_or(path));
     argument
 }
 
@@ -130,12 +120,14 @@ pub(super) fn piped(program: &Path) -> Command {
 }
 
 /// The command up to its input: what it may do, and of which type the file is, so that nothing is guessed.
+/// It starts at a keyframe near `seek_ms`. Times count from `seek_ms`, plus `shift_us`.
 /// An encrypted file comes from a server, which must be kept until ffmpeg has ended.
 pub(super) fn command(
     program: &Path,
     folder: &Folder,
     media: &Media,
-    seek: Option<String>,
+    seek_ms: u32,
+    shift_us: i64,
 ) -> Result<(Command, Option<Server>), ApiError> {
     let mut command = piped(program);
     command.args(["-nostdin", "-hide_banner", "-loglevel", "error", "-y"]);
@@ -144,9 +136,10 @@ pub(super) fn command(
         MediaType::Gif => command.args(["-f", "gif"]),
         _ => command.args(["-f", "mov"]),
     };
-    if let Some(seek) = seek {
-        command.args(["-ss", &seek]);
+    if seek_ms > 0 {
+        command.args(["-noaccurate_seek", "-ss", &format!("{seek_ms}ms")]);
     }
+    command.args(["-itsoffset", &format!("{shift_us}us")]);
     let from = images::path(folder, media.id, ImageSize::Full);
     let server = if matches!(folder.files.mode(), encryption::Mode::Plain) {
         command.args(["-protocol_whitelist", "file,pipe", "-i"]).arg(file(&from));
@@ -168,11 +161,25 @@ pub(super) fn run<T: Send>(
     read: impl FnOnce(ChildStdout) -> T + Send,
 ) -> Result<T, ApiError> {
     let ended = supervise(command, &[], within, stop, read)?;
-    if ended.succeeded {
-        return Ok(ended.output);
-    }
-    let sentence = "ffmpeg could not re-encode this video. Export it again, then add the new file.";
-    Err(ApiError::new(Code::BadImage, sentence).with_detail(ended.last_line()))
+    if ended.succeeded { Ok(ended.output) } else { Err(ended.failure()) }
+}
+
+/// As [`run`], for up to `most` bytes of output.
+pub(super) fn bytes(
+    command: &mut Command,
+    within: Duration,
+    stop: &AtomicBool,
+    most: u64,
+) -> Result<Vec<u8>, ApiError> {
+    let read = run(command, within, stop, |output| {
+        let mut bytes = Vec::new();
+        output.take(most).read_to_end(&mut bytes).map(|_| bytes)
+    });
+    read?.map_err(|error| storage_io(&error))
+}
+
+pub(super) fn text(output: ChildStdout) -> String {
+    std::io::read_to_string(output.take(FAULT_MAX)).unwrap_or_default()
 }
 
 pub(super) struct Ended<T> {
@@ -183,6 +190,18 @@ pub(super) struct Ended<T> {
 }
 
 impl<T> Ended<T> {
+    /// Blames the video only if neither the build nor the disk is at fault.
+    pub fn failure(&self) -> ApiError {
+        if let Some(line) = self.log.lines().find(|line| NOT_BUILT_IN.iter().any(|sign| line.contains(sign))) {
+            return ApiError::from(FfmpegProblem::Incomplete).with_detail(line.chars().take(300).collect::<String>());
+        }
+        if self.log.contains("No space left on device") {
+            return storage_io(&std::io::ErrorKind::StorageFull.into());
+        }
+        let sentence = "ffmpeg could not read this video. Export it again, then add the new file.";
+        ApiError::new(Code::BadImage, sentence).with_detail(self.last_line())
+    }
+
     pub fn last_line(&self) -> String {
         self.log.lines().rev().find(|line| !line.trim().is_empty()).unwrap_or_default().chars().take(300).collect()
     }
@@ -241,187 +260,27 @@ pub(super) fn supervise<T: Send>(
 
 /// A picture from the first second, as PNG. Whatever goes wrong: a video without one is still a video.
 pub(crate) fn still(program: &Path, folder: &Folder, media: &Media, stop: &AtomicBool) -> Option<Vec<u8>> {
-    frame(program, folder, media, media.video?.duration_ms.min(2_000) / 2, 640, stop)
+    let png = frame(program, folder, media, media.video?.duration_ms.min(2_000) as u32 / 2, 640, stop);
+    png.inspect_err(|error| tracing::info!(reason = %error, detail = error.detail.as_deref(), "no still of a video"))
+        .ok()
 }
 
-/// The frame at `at_ms`, as PNG.
+/// The picture that shows at `at_ms`, as PNG.
 pub(crate) fn frame(
     program: &Path,
     folder: &Folder,
     media: &Media,
-    at_ms: u64,
+    at_ms: u32,
     max_width: u32,
     stop: &AtomicBool,
-) -> Option<Vec<u8>> {
-    let (mut command, _server) = command(program, folder, media, Some(format!("{at_ms}ms"))).ok()?;
-    command.args(["-map", "0:v:0", "-frames:v", "1", "-an", "-vf", &format!("scale=w='min({max_width},iw)':h=-2")]);
-    command.args(["-c:v", "png", "-f", "image2pipe", "pipe:1"]);
-    let png = run(&mut command, STILL_WITHIN, stop, |output| {
-        let mut png = Vec::new();
-        output.take(STILL_MAX).read_to_end(&mut png).map(|_| png)
-    });
-    match png {
-        Ok(Ok(png)) if !png.is_empty() => Some(png),
-        Ok(_) => None,
-        Err(error) => {
-            tracing::info!(reason = %error, detail = error.detail.as_deref(), "no still of a video");
-            None
-        }
-    }
-}
-
-/// How a video is coded: its size, its pictures in a thousand seconds where that changes, bits in a second, and milliseconds.
-#[derive(Debug, PartialEq, Eq)]
-struct Aim {
-    size: (u32, u32),
-    rate: Option<u32>,
-    bits: u64,
-    cut_ms: Option<u64>,
-}
-
-/// Longer than one picture at ten a second.
-const LAST_PICTURE_MS: u64 = 100;
-
-/// Frames in a thousand seconds of a video that is made of a GIF, whose frames each have their own duration.
-const GIF_RATE: u32 = 30_000;
-
-/// A GIF described as a silent video, so that it is encoded like one. A video stays as it is.
-pub(crate) fn as_video(media: Media, folder: &Folder) -> Result<Media, ApiError> {
-    if media.kind != MediaType::Gif {
-        return Ok(media);
-    }
-    let bytes = images::load(folder, media.id, ImageSize::Full)?.ok_or(domain::Reject::MediaMissing)?;
-    let duration_ms = images::animation_ms(&bytes)?;
-    Ok(Media { video: Some(Video { duration_ms, codec: VideoCodec::Other, audio: None, rate: GIF_RATE }), ..media })
-}
-
-fn aim(media: &Media, room: VideoRoom, cut: bool) -> Result<Aim, ApiError> {
-    let video = media.video.ok_or(BadFile::Video)?;
-    // the last picture is shown to its end, which is behind the cut
-    let most = u64::from(room.duration_ms).saturating_sub(LAST_PICTURE_MS);
-    let cut_ms = (cut && video.duration_ms > room.duration_ms.into()).then_some(most);
-    let bits = bit_rate(room, cut_ms.unwrap_or(video.duration_ms))?;
-    let rate = if video.rate > room.rate {
-        Some(room.rate)
-    } else {
-        Some(room.slow).filter(|slow| video.rate > 0 && *slow > video.rate)
-    };
-    let rate = rate.or((media.kind == MediaType::Gif).then_some(GIF_RATE));
-    let size = room.size(media.width, media.height);
-    Ok(Aim { size, rate, bits, cut_ms })
-}
-
-/// The picture's bits in a second with which a video of this length fits.
-pub(super) fn bit_rate(room: VideoRoom, ms: u64) -> Result<u64, BadFile> {
-    // a tenth is kept for the container, and for the end, whose bits cannot be told beforehand
-    let all = u64::from(room.bytes).saturating_mul(8).saturating_mul(900) / ms.max(1);
-    let bits = if room.bytes == u32::MAX { VIDEO_BITS_MOST } else { all.saturating_sub(AUDIO_BITS) };
-    if bits < VIDEO_BITS_LEAST { Err(BadFile::LongVideo) } else { Ok(bits.min(VIDEO_BITS_MOST)) }
-}
-
-/// Codes a video as MP4 with H.264 and AAC, into a file that has no name.
-pub(crate) fn encode(
-    program: &Path,
-    folder: &Folder,
-    media: &Media,
-    room: VideoRoom,
-    cut: bool,
-    encode: &Encode,
-) -> Result<File, ApiError> {
-    let Aim { size: (width, height), rate, bits, cut_ms } = aim(media, room, cut)?;
-    let duration = media.video.map_or(0, |video| video.duration_ms);
-    let ms = cut_ms.unwrap_or(duration).max(1);
-    let (mut command, _server) = command(program, folder, media, None)?;
-    command.args(["-map", "0:v:0", "-map", "0:a:0?"]);
-    if let Some(cut) = cut_ms {
-        command.args(["-t", &format!("{cut}ms")]);
-    }
-    if let Some(rate) = rate {
-        command.args(["-r", &format!("{rate}/1000")]);
-    }
-    let (wide, high) = room.frame((width, height));
-    let filter = format!("scale={width}:{height},pad={wide}:{high}:(ow-iw)/2:(oh-ih)/2");
-    command.args(["-vf", &filter]);
-    let made = write_mp4(command, folder, bits, ms, encode)?;
-    let bytes = made.metadata().map_err(|error| storage_io(&error))?.len();
-    if bytes > room.bytes.into() { Err(BadFile::LongVideo.into()) } else { Ok(made) }
-}
-
-/// Adds the output to a command that has its streams and filters, and runs it. `ms` is the result's duration.
-pub(super) fn write_mp4(
-    mut command: Command,
-    folder: &Folder,
-    bits: u64,
-    ms: u64,
-    encode: &Encode,
-) -> Result<File, ApiError> {
-    command.args(["-sn", "-dn", "-map_metadata", "-1", "-map_chapters", "-1"]);
-    command.args(["-c:v", "libx264", "-preset", "veryfast", "-crf", "21"]);
-    command.args(["-maxrate", &bits.to_string(), "-bufsize", &bits.to_string(), "-pix_fmt", "yuv420p"]);
-    command.args(["-c:a", "aac", "-b:a", &AUDIO_BITS.to_string(), "-ac", "2", "-ar", "48000"]);
-    command.args(["-movflags", "+faststart", "-progress", "pipe:1", "-nostats", "-f", "mp4"]);
-    let (made, path) = staged::output(folder).map_err(|error| storage_io(&error))?;
-    match &path {
-        Some(path) => command.arg(file(path)),
-        // Standard input is unused, so it hands ffmpeg the file in memory.
-        None => command.arg("file:/proc/self/fd/0").stdin(made.try_clone().map_err(|error| storage_io(&error))?),
-    };
-    // real time is one second for each; slow computers and long films get twenty
-    let within = Duration::from_secs(60).saturating_add(Duration::from_millis(ms.saturating_mul(20)));
-    run(&mut command, within.min(Duration::from_secs(3 * 60 * 60)), &encode.stop, |output| {
-        for line in BufReader::new(output).lines().map_while(Result::ok) {
-            let Some(micros) = line.strip_prefix("out_time_us=").and_then(|time| time.trim().parse::<u64>().ok())
-            else {
-                continue;
-            };
-            encode.reached(micros / 1_000, ms);
-        }
-    })?;
-    Ok(made)
+) -> Result<Vec<u8>, ApiError> {
+    let png = Input::open(program, folder, media, at_ms, stop)?.still(max_width, stop)?;
+    if png.is_empty() { Err(BadFile::DamagedVideo.into()) } else { Ok(png) }
 }
 
 #[cfg(test)]
 mod tests {
-    use domain::video::AudioCodec;
-    use jiff::Timestamp;
-
     use super::*;
-
-    fn film(duration_ms: u64) -> Media {
-        Media {
-            id: MediaId::of(b"film"),
-            kind: MediaType::Mov,
-            width: 1_920,
-            height: 1_080,
-            bytes: 9,
-            frames: 1,
-            video: Some(Video { duration_ms, codec: VideoCodec::Hevc, audio: Some(AudioCodec::Aac), rate: 120_000 }),
-            metadata: false,
-            name: "oven.mov".to_owned(),
-            alt: String::new(),
-            folder: String::new(),
-            tags: Vec::new(),
-            deleted: false,
-            made_from: None,
-            created_at: Timestamp::UNIX_EPOCH,
-            owners: Default::default(),
-        }
-    }
-
-    #[test]
-    fn what_is_aimed_at_keeps_within_the_room() {
-        let room =
-            VideoRoom { bytes: 10_000_000, long_side: 1_280, rate: 60_000, duration_ms: 60_000, ..VideoRoom::ANY };
-        let whole = aim(&film(100_000), room, false).unwrap();
-        assert_eq!(whole, Aim { size: (1_280, 720), rate: Some(60_000), bits: 592_000, cut_ms: None });
-        let cut = aim(&film(100_000), room, true).unwrap();
-        assert_eq!((cut.cut_ms, cut.bits), (Some(59_900), 1_074_003));
-        assert_eq!(aim(&film(5_000), room, true).unwrap().cut_ms, None);
-        assert_eq!(aim(&film(5_000), VideoRoom::ANY, true).unwrap().bits, VIDEO_BITS_MOST);
-        assert_eq!(aim(&film(5_000), VideoRoom { slow: 150_000, ..VideoRoom::ANY }, true).unwrap().rate, Some(150_000));
-        let long = aim(&film(3_600_000), room, false).unwrap_err();
-        assert_eq!(long.file, Some(BadFile::LongVideo));
-    }
 
     #[test]
     fn two_at_once_and_none_twice() {

@@ -2,16 +2,23 @@
 //! data, stored under the hash of their bytes. A video is never whole in memory, and its pictures are never decoded
 //! here.
 
+mod burn;
+mod colour;
 mod commands;
+mod description;
 mod editor;
+mod encoding;
 pub mod ffmpeg;
+mod input;
 mod loopback;
 mod playback;
+mod program;
 mod staged;
 mod subtitles;
 #[cfg(test)]
 mod tests;
 pub mod transcription;
+mod warnings;
 
 use std::path::Path;
 use std::sync::Arc;
@@ -19,7 +26,11 @@ use std::sync::atomic::AtomicBool;
 
 use contract::posts::ImageSize;
 use contract::{ApiError, BadFile, Code};
+use domain::id::MediaId;
 use domain::media::Media;
+use domain::video::Video;
+use engine_core::blocking::blocking;
+use engine_core::dispatch::Call;
 use engine_core::errors::storage_io;
 use engine_core::files::Folder;
 use jiff::Timestamp;
@@ -108,6 +119,22 @@ fn look_at(folder: &Folder, media: &Media, ffmpeg: Option<&Path>, stop: &AtomicB
     if let Err(error) = images::keep_look(folder, media.id, &png) {
         tracing::info!(reason = %error, detail = error.detail.as_deref(), "no still of a video is kept");
     }
+}
+
+/// With the length that its file has, if that is here. Up to 0.4.0, fragmented and late-starting videos were recorded wrongly.
+fn measured(media: Media, folder: &Folder) -> Media {
+    let found = images::open(folder, media.id).ok().and_then(|mut file| {
+        Disk::new(&mut file, &AtomicBool::new(false)).and_then(|mut disk| video::look(&mut disk, true)).ok()
+    });
+    Media { video: found.map(|found| found.video).or(media.video), ..media }
+}
+
+/// A video's record, [`measured`].
+pub(crate) async fn measured_video(call: &Call, id: MediaId) -> Result<(Media, Video), ApiError> {
+    let ((media, recorded), folder) = (subtitles::video(call, id).await?, call.engine.content_folder());
+    let media = blocking(move || measured(media, &folder)).await?;
+    let video = media.video.unwrap_or(recorded);
+    Ok((media, video))
 }
 
 fn stopped() -> ApiError {

@@ -13,19 +13,23 @@ use contract::{ApiError, Code};
 use domain::Reject;
 use domain::id::MediaId;
 use domain::media::Media;
+use domain::text::film::VideoRoom;
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
 use engine_core::errors::storage_io;
 use engine_core::files::Folder;
 
-use super::ffmpeg;
+use super::input::Input;
+use super::program::Encoders;
+use super::{encoding, ffmpeg, measured};
 use crate::images;
 
 const PREVIEW_BYTES_MAX: u64 = 32 * 1024 * 1024;
 const PREVIEW_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// Stops the preview that was asked for last, so that only one is made at a time.
-static LATEST: Mutex<Option<Arc<AtomicBool>>> = Mutex::new(None);
+#[derive(Default)]
+struct Latest(Mutex<Option<Arc<AtomicBool>>>);
 
 async fn stored_video(call: &Call, id: MediaId) -> Result<Media, ApiError> {
     match crate::attachments::fetch(&call.engine, id).await? {
@@ -57,30 +61,29 @@ async fn read_video(call: &Call, ReadVideo { media, offset }: ReadVideo) -> Resu
 #[handler]
 async fn get_video_preview(call: &Call, command: GetVideoPreview) -> Result<Option<String>, ApiError> {
     let (media, folder) = (stored_video(call, command.media).await?, call.engine.content_folder());
-    let Some(program) = ffmpeg::find(&call.engine.ports) else { return Ok(None) };
+    let Some(program) = ffmpeg::find(&call.engine) else { return Ok(None) };
     let stop = Arc::new(AtomicBool::new(false));
-    let earlier = LATEST.lock().unwrap_or_else(PoisonError::into_inner).replace(Arc::clone(&stop));
+    let earlier =
+        call.engine.state::<Latest>().0.lock().unwrap_or_else(PoisonError::into_inner).replace(Arc::clone(&stop));
     if let Some(earlier) = earlier {
         earlier.store(true, Ordering::Relaxed);
     }
-    let encoding = blocking(move || preview(&program, &folder, &media, &stop));
+    let encoding = blocking(move || preview(&program, &folder, &measured(media, &folder), &stop));
     encoding.await?.map(Some)
 }
 
-/// VP8 and Vorbis, which WebKitGTK plays without further packages.
+/// WebM, which WebKitGTK plays without further packages.
 fn preview(program: &Path, folder: &Folder, media: &Media, stop: &AtomicBool) -> Result<String, ApiError> {
-    const SCALE: &str =
-        "scale=w='min(640,iw)':h='min(640,ih)':force_original_aspect_ratio=decrease:force_divisible_by=2";
-    let known = media.video.map(|video| video.duration_ms).filter(|duration| *duration > 0);
-    let duration_ms = known.unwrap_or(u64::MAX).min(GetVideoPreview::DURATION_MAX_MS);
-    let (mut command, _server) = ffmpeg::command(program, folder, media, None)?;
-    // on a pipe, the header gets its duration from `-t`
-    command.args(["-map", "0:v:0", "-map", "0:a:0?", "-t", &format!("{duration_ms}ms"), "-vf", SCALE]);
-    command.args(["-pix_fmt", "yuv420p", "-c:v", "libvpx", "-deadline", "realtime", "-cpu-used", "-8", "-g", "30"]);
-    command.args(["-b:v", "1M", "-c:a", "libvorbis", "-ac", "2", "-ar", "44100", "-f", "webm", "pipe:1"]);
-    let webm = ffmpeg::run(&mut command, PREVIEW_TIMEOUT, stop, |output| {
-        let mut webm = Vec::new();
-        output.take(PREVIEW_BYTES_MAX).read_to_end(&mut webm).map(|_| webm)
-    })?;
-    Ok(format!("data:video/webm;base64,{}", BASE64.encode(webm.map_err(|error| storage_io(&error))?)))
+    let (input, encoders) = (Input::open(program, folder, media, 0, stop)?, Encoders::of(program, stop)?);
+    let duration_ms = GetVideoPreview::DURATION_MAX_MS as u32;
+    let plan = encoding::fit(&input, VideoRoom { duration_ms, long_side: 640, rate: 30_000, ..VideoRoom::ANY }, true);
+    let (mut command, _server) = input.command(Some(plan.rate))?;
+    input.apply(&mut command, &plan, None);
+    let picture = if encoders.has("libvpx") { "libvpx" } else { "libvpx-vp9" };
+    // ffmpeg's own Vorbis encoder is marked as experimental
+    let sound = ["libvorbis", "libopus"].into_iter().find(|name| encoders.has(name)).unwrap_or("vorbis");
+    command.args(["-c:v", picture, "-deadline", "realtime", "-cpu-used", "-8", "-g", "30", "-b:v", "1M"]);
+    command.args(["-c:a", sound, "-strict", "experimental", "-f", "webm", "pipe:1"]);
+    let webm = ffmpeg::bytes(&mut command, PREVIEW_TIMEOUT, stop, PREVIEW_BYTES_MAX)?;
+    Ok(format!("data:video/webm;base64,{}", BASE64.encode(webm)))
 }

@@ -227,8 +227,9 @@ fn ffmpeg_reads_and_encodes_an_encrypted_video_without_a_plain_file() {
     let (folder, encode) = (encrypted(profile.path()), ffmpeg::Encode::default());
     for film in [TURNED, WEB] {
         let media = brought(&folder, film, false).unwrap();
-        let made =
-            ffmpeg::encode(program, &folder, &media, domain::text::film::VideoRoom::ANY, false, &encode).unwrap();
+        let input = input::Input::open(program, &folder, &media, 0, &encode.stop).unwrap();
+        let plan = encoding::fit(&input, domain::text::film::VideoRoom::ANY, false);
+        let made = encoding::write(&input, &plan, None, u32::MAX, &encode).unwrap().file;
         let place = std::fs::read_link(format!("/proc/self/fd/{}", made.as_raw_fd())).unwrap();
         assert!(place.to_string_lossy().starts_with("/memfd:"), "{place:?}");
         let made = take_in(Incoming::new(made, String::new()), &folder, Some(program), Timestamp::UNIX_EPOCH).unwrap();
@@ -238,4 +239,12 @@ fn ffmpeg_reads_and_encodes_an_encrypted_video_without_a_plain_file() {
     let files = engine_core::files::content_files(&folder).unwrap();
     assert_eq!((files.len(), left_over(&folder)), (8, 0));
     assert!(files.iter().all(|path| encryption::is_encrypted(&std::fs::read(path).unwrap())));
+}
+
+#[test]
+fn a_wrong_length_in_an_older_record_is_measured_again() {
+    let profile = tempfile::tempdir().unwrap();
+    let media = brought(profile.path(), FRAGMENTS, false).unwrap();
+    let recorded = Media { video: media.video.map(|video| Video { duration_ms: 500, ..video }), ..media.clone() };
+    assert_eq!(measured(recorded, &encrypted(profile.path())), media);
 }

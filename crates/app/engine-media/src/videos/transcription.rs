@@ -10,12 +10,12 @@ use contract::video_editor::{SubtitlesSaved, TranscribeVideo, VideoProblem};
 use domain::document::subtitles::Sentence;
 use domain::media::Media;
 use engine_core::dispatch::Call;
-use engine_core::errors::storage_io;
 use engine_core::files::Folder;
 use video::speech::{self, SAMPLE_RATE, Sound};
 
 use super::commands::with_ffmpeg;
 use super::ffmpeg::{self, Encode};
+use super::input::Input;
 use super::subtitles::write_subtitles;
 
 const DURATION_MAX_MS: u64 = 2 * 60 * 60 * 1_000;
@@ -31,7 +31,7 @@ pub struct Whisper {
 
 #[boxed::boxed]
 pub async fn transcribe(call: &Call, command: TranscribeVideo, whisper: Whisper) -> Result<SubtitlesSaved, ApiError> {
-    let (media, video) = super::subtitles::video(call, command.media).await?;
+    let (media, video) = super::measured_video(call, command.media).await?;
     let language = language(&command.language)?;
     // first what no installation would change
     video.audio.ok_or(VideoProblem::NoAudio)?;
@@ -73,15 +73,13 @@ fn samples(
     duration_ms: u64,
     progress: &Encode,
 ) -> Result<Vec<u8>, ApiError> {
-    let (mut command, _server) = ffmpeg::command(program, folder, media, None)?;
-    // sound that starts late or has gaps keeps the picture's times
-    command.args(["-map", "0:a:0", "-af", "aresample=async=1:first_pts=0", "-t", &format!("{duration_ms}ms")]);
-    command.args(["-ac", "1", "-ar", &SAMPLE_RATE.to_string(), "-f", "s16le", "pipe:1"]);
-    let read = ffmpeg::run(&mut command, Duration::from_millis(60_000 + duration_ms), &progress.stop, |mut output| {
-        let mut samples = Vec::new();
-        output.read_to_end(&mut samples).map(|_| samples)
-    });
-    read?.map_err(|error| storage_io(&error))
+    let input = Input::open(program, folder, media, 0, &progress.stop)?;
+    let sound = input
+        .sound(u32::try_from(duration_ms).unwrap_or(u32::MAX), "s16:channel_layouts=mono")
+        .ok_or(VideoProblem::NoAudio)?;
+    let (mut command, _server) = input.command(None)?;
+    command.args(["-filter_complex", &sound, "-ar", &SAMPLE_RATE.to_string(), "-f", "s16le", "pipe:1"]);
+    ffmpeg::bytes(&mut command, Duration::from_millis(60_000 + duration_ms), &progress.stop, u64::MAX)
 }
 
 fn words(
