@@ -59,11 +59,9 @@ jobs:
         with:
           python-version: "3.11"
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --target wasm32-unknown-unknown
-      # Homebrew's plain ffmpeg lacks libass and zimg, and the full one isn't put on the path
       - if: runner.os == 'macOS'
         run: |
-          brew install ffmpeg-full poppler
-          echo "$(brew --prefix ffmpeg-full)/bin" >> "$GITHUB_PATH"
+          brew install ffmpeg poppler
       # Git for Windows brings pdftotext
       - if: runner.os == 'Windows'
         run: choco install ffmpeg --yes --no-progress

@@ -22,12 +22,14 @@
 //! ntfy/                         the ntfy server, which receives alarms; only if micromamba is installed
 //! text-models/                  the entailment and embedding models, for the full suite only
 //! whisper/, whisper-model/      whisper-cli and Whisper tiny, for the full suite only
+//! ffmpeg/                       a current ffmpeg, for the full suite only
 //! axe/                          axe-core, which judges the pages of the window
 //! mcp/                          the official MCP SDK, the Inspector's command line and openid-client
 //! ```
 //!
 //! Each part is installed once and again only when its lock file changed; the start files are copied every time.
 
+pub mod ffmpeg;
 mod gguf;
 mod llama;
 pub mod text_models;

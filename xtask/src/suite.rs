@@ -42,6 +42,9 @@ const AGAIN: [(Engine, &str); 3] = [
         "by_keyboard:: calendar:: changes:: few_keys:: ideas:: inbox::conversations_are_worked_through_ navigation::",
     ),
 ];
+/// The headless tests that the full suite runs once more with a current ffmpeg.
+const WITH_FFMPEG: [&str; 5] =
+    ["media::video_", "media::ffmpeg_", "media::burned_", "media::library::", "at_rest::video::"];
 /// It keeps several servers under full load, which starves any test beside it, so it runs alone.
 const LOAD_TEST: &str = "killed";
 /// Some of its tests compare times: little runs beside it any more.
@@ -88,6 +91,8 @@ pub struct Program {
     is_timed: bool,
     /// `None` leaves the choice to each window test.
     engine: Option<Engine>,
+    /// The folder of an ffmpeg to use instead of the system's.
+    ffmpeg: Option<PathBuf>,
 }
 
 /// The test programs that `cargo test` builds for this selection.
@@ -141,6 +146,18 @@ pub fn in_other_engines(programs: &[Program]) -> Vec<Program> {
     again
 }
 
+/// The chosen video tests once more, with the ffmpeg in the folder that `install` returns.
+pub fn with_other_ffmpeg(programs: &[Program], install: fn() -> Result<Option<PathBuf>>) -> Result<Option<Program>> {
+    let Some(program) = programs.iter().find(|program| program.name == "headless" && !program.is_timed) else {
+        return Ok(None);
+    };
+    let is_listed = |test: &&String| WITH_FFMPEG.iter().any(|name| test.starts_with(name));
+    let only: Vec<String> = program.only.iter().flatten().filter(is_listed).cloned().collect();
+    let folder = if only.is_empty() { None } else { install()? };
+    let name = format!("{} (current ffmpeg)", program.name);
+    Ok(folder.map(|folder| Program { name, only: Some(only), ffmpeg: Some(folder), ..program.clone() }))
+}
+
 /// Runs all window tests in this engine.
 pub fn in_engine(programs: &mut [Program], engine: Engine) {
     for program in programs.iter_mut().filter(|program| program.name == WINDOW) {
@@ -182,6 +199,7 @@ fn program(message: &str) -> Result<Option<Program>> {
         left_out: 0,
         is_timed: false,
         engine: None,
+        ffmpeg: None,
     }))
 }
 
@@ -297,6 +315,10 @@ impl Program {
         prepare(command.current_dir(&self.folder));
         if let Some(session) = session {
             session.within(&mut command);
+        }
+        if let Some(folder) = self.ffmpeg.clone() {
+            let path = std::env::var_os("PATH").unwrap_or_default();
+            command.env("PATH", std::env::join_paths([folder].into_iter().chain(std::env::split_paths(&path)))?);
         }
         if let Some(only) = &self.only {
             // without any name, the harness would run all tests

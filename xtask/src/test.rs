@@ -151,6 +151,10 @@ pub fn run(args: &Args) -> Result<()> {
     let given: Vec<String> = args.filter.iter().chain(&args.args).cloned().collect();
     if !given.iter().any(|arg| ["--ignored", "--include-ignored", "--list"].contains(&arg.as_str())) {
         programs = suite::select(programs, &given, args.full)?;
+        if args.full {
+            let again = suite::with_other_ffmpeg(&programs, counterparts::ffmpeg::install)?;
+            programs.extend(again);
+        }
         if args.full && given.is_empty() && args.engine().is_none() {
             let again = suite::in_other_engines(&programs);
             programs.extend(again);
