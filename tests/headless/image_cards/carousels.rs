@@ -54,19 +54,19 @@ fn a_linked_article_is_shortened_to_fit_and_a_pasted_one_is_refused() {
 fn each_point_gets_a_slide_and_what_can_be_clicked_stays_in_the_post() {
     let (_folder, _, _, app) = ada::start();
     let [x, instagram] = accounts(&app, ["x", "instagram"]);
-    let text = "Three #baking tips 👇\n\n1. Feed it. A #sourdough starter is hungry. #Baking\n2. Buy from @oldmill\n\
+    let text = "Three #baking tips 👇\n\n1. Feed it. A #sourdough starter is hungry. #Baking\n2. Buy from @oldmill at https://www.example.com/a\n\
         3. Weigh it: https://example.org/@scales#top\n\nWhat would you add? Read more:\nhttps://example.org/rye\n.\n#rye #パン @ada";
     let post = write(&app, &Value::Null, &[text], &[x, instagram.clone()]);
     ask(&app, "make_carousel", json!({ "post": post }));
     let slides = [
         "Three baking tips",
         "1. Feed it. A sourdough starter is hungry.",
-        "2. Buy from @oldmill",
+        "2. Buy from @oldmill at example.com",
         "3. Weigh it",
-        "What would you add?",
+        "What would you add? Read more: example.org",
     ];
     assert_eq!(column(&json!(images(&app, &post, &instagram)), "/alt"), slides);
-    let caption = "Three #baking tips 👇\n\nhttps://example.org/@scales#top\n\nRead more:\nhttps://example.org/rye\n\n\
+    let caption = "Three #baking tips 👇\n\nhttps://www.example.com/a\n\nhttps://example.org/@scales#top\n\nRead more:\nhttps://example.org/rye\n\n\
         @oldmill @ada #sourdough #rye #パン";
     assert_eq!(parts(&app, &post, &instagram)[0]["text"], caption);
 }

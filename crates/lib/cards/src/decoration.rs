@@ -1,6 +1,6 @@
 //! The shapes behind a card's content.
 
-use crate::color::{Palette, differs};
+use crate::color::{Palette, WHITE, contrast, differs};
 use crate::page::{BORDER, SIDE};
 use crate::scene::{Area, Item, Kind};
 use crate::template::{Decoration, Role};
@@ -81,7 +81,11 @@ impl Decorator<'_> {
         // a disc of the most prominent colour, in thin rings of the others
         let (mut others, prominent) = (self.colors(), self.palette.get(Role::Fill));
         let inner = others.first().copied().filter(|_| !others.contains(&prominent)).unwrap_or(prominent);
-        others.retain(|color| *color != inner);
+        // on a coloured card, thin lines of a similar lightness look muddy
+        let background = self.palette.background;
+        others.retain(|color| {
+            *color != inner && (contrast(background, WHITE) < 1.7 || contrast(*color, background) >= 2.6)
+        });
         if others.is_empty() {
             others.push(inner);
         }

@@ -62,7 +62,11 @@ impl Logo {
     /// The share of it that can't be made out on this colour.
     fn loss(&self, background: Rgb) -> f32 {
         let is_pale = contrast(background, WHITE) < 1.28;
-        let loss = |piece: &[Rgb; 2]| match piece.iter().map(|color| contrast(*color, background)).fold(1.0, f32::max) {
+        // dark on dark is harder to read than its ratio says
+        let is_dark = |color: Rgb| contrast(color, WHITE) >= 4.5;
+        let strength =
+            |color: &Rgb| contrast(*color, background) * if is_dark(*color) && is_dark(background) { 0.6 } else { 1.0 };
+        let loss = |piece: &[Rgb; 2]| match piece.iter().map(strength).fold(1.0, f32::max) {
             2.6.. => 0.0,
             // logos are designed on white, where even yellow shows, though a dark ground may suit it better
             1.5.. if is_pale => LOSS_MAX * 0.8,

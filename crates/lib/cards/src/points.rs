@@ -5,11 +5,15 @@ use crate::split::{
     spread,
 };
 
+/// A longer sentence is divided at a comma, if it has no better place.
+const HEADLINE_MAX: usize = 120;
+/// A longer paragraph makes several points.
+const PARAGRAPH_MAX: usize = 320;
 /// Bullets that are all this short, such as ingredients, stay under the line that introduces them.
 const ITEM_MAX: usize = 36;
 /// An introduction on the first slide, or a closing remark on the last.
 const REMARK_MAX: usize = 200;
-const BULLETS: [char; 9] = ['-', '*', '•', '–', '—', '→', '·', '▪', '・'];
+const BULLETS: [char; 16] = ['✅', '✔', '✓', '☑', '👉', '➡', '🔹', '-', '*', '•', '–', '—', '→', '·', '▪', '・'];
 
 /// A first slide with the opening sentence, and a slide with a headline for each point: an item of a list, a section, a post
 /// of a thread or a paragraph. A closing remark gets a last slide. Only bullets and the punctuation after a headline are dropped.
@@ -23,7 +27,8 @@ pub fn split_by_point(parts: &[&str]) -> Vec<SlideText> {
         first.fields.insert("text".to_owned(), subtitle);
         lines.drain(..introduction);
     }
-    let points = points(&lines, parts.len() > 1);
+    first.fields.values_mut().for_each(|text| text.truncate(text.trim_end_matches([':', ' ']).len()));
+    let points: Vec<_> = points(&lines, parts.len() > 1).into_iter().flat_map(passages).collect();
     let is_list = points.iter().filter_map(|point| point.first()).filter(|line| is_marked(line)).count() > 1;
     let mut slides = vec![first];
     for (index, point) in points.iter().enumerate() {
@@ -90,6 +95,27 @@ fn points<'a>(lines: &[Paragraph<'a>], is_thread: bool) -> Vec<Vec<&'a str>> {
     points
 }
 
+/// Divides a long paragraph, if it can before the sentences that make good headlines.
+fn passages(point: Vec<&str>) -> Vec<Vec<&str>> {
+    let mut rest = match *point.as_slice() {
+        [line] if length(line) > PARAGRAPH_MAX && !is_marked(line) => line,
+        _ => return vec![point],
+    };
+    let (mut passages, mut end) = (Vec::new(), 0);
+    for sentence in pieces(rest, usize::MAX) {
+        let (passage, after) = rest.split_at(end);
+        let (taken, next) = (length(passage), length(sentence));
+        let leads = (24..=HEADING_MAX).contains(&next) && after.len() > sentence.len();
+        if taken >= HEADLINE_MAX && (leads || (next >= 24 && taken + next > PARAGRAPH_MAX)) {
+            passages.push(vec![passage.trim()]);
+            (rest, end) = (after, 0);
+        }
+        end += sentence.len();
+    }
+    passages.push(vec![rest.trim()]);
+    passages
+}
+
 /// The number of "1. Weigh", "1) Weigh", "#1 Weigh" or a keycap emoji, and the words after it.
 pub fn numbered(line: &str) -> Option<(u32, &str)> {
     let bare = line.strip_prefix(['#', '(']).unwrap_or(line);
@@ -114,6 +140,7 @@ fn without_bullet(line: &str) -> &str {
     line.strip_prefix(BULLETS)
         .filter(|rest| rest.starts_with(' ') || !line.starts_with(['-', '*', '–']))
         .unwrap_or(line)
+        .trim_start_matches('\u{FE0F}')
         .trim()
 }
 
@@ -139,7 +166,7 @@ fn headline(line: &str, whole: usize) -> (&str, String) {
             let is_range = mark.starts_with(' ')
                 && start.contains(char::is_numeric)
                 && rest.chars().nth(3).is_some_and(char::is_numeric);
-            (least..=HEADING_MAX).contains(&length(start)) && length(rest) >= 12 && !is_range
+            (least..=HEADLINE_MAX).contains(&length(start)) && length(rest) >= 12 && !is_range
         };
         places.take(8).filter(suits).map(|(at, mark)| at + mark.len()).min()
     };
@@ -148,7 +175,7 @@ fn headline(line: &str, whole: usize) -> (&str, String) {
         return (headline.trim_end_matches([':', '：', '–', '—', '-', ' ', '\u{A0}', '\u{202F}']), capitalized(rest));
     }
     let end = match (length(sentence), after(&[", ", "; ", "，", "、", "، "], 24)) {
-        (..=HEADING_MAX, _) => sentence.len(),
+        (..=HEADLINE_MAX, _) => sentence.len(),
         (_, Some(clause)) => clause,
         (..=TITLE_MAX, None) if whole <= 2 * TITLE_MAX => sentence.len(),
         _ => return ("", line.to_owned()),

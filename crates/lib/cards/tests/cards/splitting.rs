@@ -68,7 +68,8 @@ fn each_point_gets_a_headline_however_the_list_is_written() {
                 [format!("{one}Weigh it{within}Guessing fails."), format!("{two}Grind late{within}Aroma fades fast.")];
             let text = ["Two tips:", &points[0], &points[1], "Save this."].join(between);
             let slides = split(&[&text], 10).unwrap();
-            let [one, two] = [format!("{one}Weigh it"), format!("{two}Grind late")].map(|line| line.replace("- ", ""));
+            let [one, two] = [format!("{one}Weigh it"), format!("{two}Grind late")]
+                .map(|line| line.replace("- ", "").replace("✅ ", ""));
             let expected =
                 [["Two tips", ""], [&one, "Guessing fails."], [&two, "Aroma fades fast."], ["Save this", ""]];
             assert_eq!(texts(&slides), expected, "{text}");
@@ -80,7 +81,24 @@ fn each_point_gets_a_headline_however_the_list_is_written() {
 #[test]
 fn an_introduction_joins_the_first_slide_and_ingredients_stay_together() {
     let tips = split(&["Back pain? It's common.\n\nWhat helps:\n- Walk\n- Swim"], 10).unwrap();
-    assert_eq!(texts(&tips), [["Back pain?", "It's common. What helps:"], ["Walk", ""], ["Swim", ""]]);
+    assert_eq!(texts(&tips), [["Back pain?", "It's common. What helps"], ["Walk", ""], ["Swim", ""]]);
     let recipe = split(&["Rye\n\nYou need:\n- 500 g flour\n- 10 g salt"], 10).unwrap();
     assert_eq!(texts(&recipe), [["Rye", ""], ["You need", "- 500 g flour\n- 10 g salt"]]);
+}
+
+#[test]
+fn one_long_paragraph_is_divided_before_its_short_sentences() {
+    let long =
+        "We buy from fourteen family farms in three countries and publish every contract so that you can check it.";
+    let text = format!(
+        "Our coffee. We know all of our growers. {long} We pay them above the market. {long} \
+        That is our promise to you. No secrets. No middlemen."
+    );
+    let slides = split(&[&text], 10).unwrap();
+    let expected = [
+        ["We know all of our growers", long],
+        ["We pay them above the market", long],
+        ["That is our promise to you", "No secrets. No middlemen."],
+    ];
+    assert_eq!(texts(&slides)[1..], expected);
 }

@@ -2,7 +2,7 @@
 
 use crate::text::{link, mention, x};
 
-/// A lead-in of at most so many words, such as "Read more:", says nothing without its link.
+/// A lead-in of at most so many words, such as "Read more:", goes with its link.
 const LEAD_IN_WORDS: usize = 3;
 
 /// It points at a link or at the rest of a thread.
@@ -18,7 +18,7 @@ fn without_pointers(mut text: &str) -> &str {
     text.trim_end()
 }
 
-/// The text without its links, and each link: alone, and with a lead-in that went with it.
+/// The text with a site's name where a sentence needs its link, and each link: alone, and with its lead-in.
 fn take_links(text: &str) -> (String, Vec<(&str, &str)>) {
     let (mut words, mut links, mut start) = (String::new(), Vec::new(), 0);
     for range in link::with_scheme(text).into_iter().map(|link| link.range) {
@@ -29,15 +29,20 @@ fn take_links(text: &str) -> (String, Vec<(&str, &str)>) {
         let line = kept.rsplit('\n').next().unwrap_or_default();
         let sentence = line.rsplit(['.', '!', '?', '。']).next().unwrap_or_default().trim_start();
         let is_item = line.starts_with(|c: char| c.is_numeric() || matches!(c, '-' | '•' | '*'));
-        let mut from = range.start;
-        if is_announced && !is_item && sentence.len() <= 40 && sentence.split_whitespace().count() <= LEAD_IN_WORDS {
-            kept = kept.strip_suffix(sentence).unwrap_or(kept);
-            from = start + kept.len();
-        } else if !is_announced {
+        let is_inline = before.trim_end_matches(' ') == kept;
+        let is_needed = kept.ends_with(char::is_alphanumeric) && (is_inline || (is_announced && !is_item));
+        let is_lead_in = is_needed && sentence.len() <= 40 && sentence.split_whitespace().count() <= LEAD_IN_WORDS;
+        let from = if is_lead_in { start + kept.len() - sentence.len() } else { range.start };
+        if !is_announced {
             kept = before.trim_end_matches(' ');
         }
         let unbracketed = kept.strip_suffix('(').filter(|_| after.starts_with(')'));
         words.push_str(unbracketed.map_or(kept, str::trim_end));
+        if let Some(site) =
+            text.get(range.clone()).and_then(|url| url.split(['/', '?', '#']).nth(2)).filter(|_| is_needed)
+        {
+            words.extend([if is_inline { " " } else { ": " }, site.trim_start_matches("www.")]);
+        }
         start = range.end + usize::from(unbracketed.is_some());
         links.extend(text.get(range.clone()).zip(text.get(from..range.end)));
     }
