@@ -2,7 +2,7 @@
 
 use url::Url;
 
-use crate::dom::Dom;
+use crate::dom::{Dom, Node};
 use crate::structured::Business;
 use crate::topics::without_shouting;
 use crate::words::{self, FILLER, HOME};
@@ -35,11 +35,18 @@ pub(crate) struct Clues {
 impl Clues {
     pub fn read(dom: &Dom, base: &Url) -> Self {
         let top = || dom.elements().filter(|(_, node)| !node.unseen).take(400);
+        let title = dom.named("title").next().map(|(at, _)| letters(&dom.source(at))).unwrap_or_default();
+        // a menu's item may lead to the home page too, often for lack of a page of its own
+        let is_menu_item = |at: usize, link: &Node| {
+            link.letters > 0
+                && dom.ancestors(at).take(2).any(|(_, node)| node.name == "li" || node.is_called("dropdown"))
+                && !title.contains(&letters(&dom.text(dom.span(at), 80)))
+        };
         let is_brand = |at: usize| {
-            dom.upwards(at).take(4).filter(|(_, node)| node.letters < 80).any(|(_, node)| {
+            dom.upwards(at).take(4).filter(|(_, node)| node.letters < 80).any(|(at, node)| {
                 images::says_logo(&node.labels)
                     || node.is_called("brand site_title site_name")
-                    || (node.name == "a" && logo::leads_home(node, base))
+                    || (node.name == "a" && logo::leads_home(node, base) && !is_menu_item(at, node))
             })
         };
         let texts = top().filter(|(at, node)| (3..60).contains(&node.letters) && is_brand(*at));
@@ -119,6 +126,13 @@ fn bare(text: &str) -> &str {
     form.map_or(text, |(name, _)| name.trim_end_matches(','))
 }
 
+/// `Stone Wheel in Saltmouth` becomes `Stone Wheel`, if that is what the site's texts mostly say.
+fn without_place<'a>(name: &'a str, prose: &str) -> &'a str {
+    let Some((short, place)) = name.rsplit_once(" in ") else { return name };
+    let is_usual = prose.matches(short).count() > 2 * prose.matches(name).count() + 1;
+    if is_usual && short.contains(' ') && place.starts_with(char::is_uppercase) { short } else { name }
+}
+
 pub(crate) fn choose(pages: &[Page], business: &Business) -> String {
     let Some((home, others)) = pages.split_first() else { return String::new() };
     let host = home.url.host_str().unwrap_or_default().trim_start_matches("www.");
@@ -183,5 +197,5 @@ pub(crate) fn choose(pages: &[Page], business: &Business) -> String {
             prose.contains(name),
         )
     };
-    without_shouting(spellings.rev().max_by_key(looks).unwrap_or(best))
+    without_shouting(without_place(spellings.rev().max_by_key(looks).unwrap_or(best), &prose))
 }

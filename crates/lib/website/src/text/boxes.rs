@@ -10,6 +10,7 @@ use crate::dom::{BODY, Dom};
 const ABOVE_MAX: usize = 3;
 /// In characters. A longer heading is a paragraph in large letters.
 const HEADING_MAX: usize = 120;
+const PAGE_HEADERS: &str = "top_bar topbar navbar masthead site_header announcement_bar";
 
 /// Goes by the looks: many titles aren't marked up as headings, and many headings are prices or paragraphs.
 pub(super) fn find_headings(dom: &Dom, lines: &mut [Line]) {
@@ -123,7 +124,7 @@ pub(super) fn arrange(dom: &Dom, lines: &mut [Line]) {
         let is_apart = |line: &&mut Line| {
             dom.ancestors(line.at)
                 .take_while(|(_, node)| node.end <= heading.at)
-                .any(|(_, node)| node.is(&["header", "section"]))
+                .any(|(_, node)| node.is(&["header", "section"]) || node.is_called(PAGE_HEADERS))
         };
         if at <= BODY
             || !above.iter().all(|line| line.is_short() && !line.text.ends_with('.'))

@@ -185,6 +185,9 @@ pub(crate) fn drop_repeats(pages: &mut [&mut Vec<Section>]) {
     for line in pages.iter().flat_map(|page| page.iter().flat_map(|section| &section.lines).collect::<HashSet<_>>()) {
         *everywhere.entry(line.clone()).or_default() += 1;
     }
+    // what the home page has above its first heading
+    let top = pages.first().and_then(|home| home.first()).filter(|section| section.heading.is_empty());
+    let header: HashSet<String> = top.into_iter().flat_map(|section| section.lines.iter().cloned()).collect();
     let mut kept: HashSet<String> = HashSet::new();
     for page in pages {
         page.retain(|section| {
@@ -194,9 +197,12 @@ pub(crate) fn drop_repeats(pages: &mut [&mut Vec<Section>]) {
         drop_known(page, &mut known);
         // a header's or footer's line may end up in any section
         let is_repeat = |line: &String| everywhere.get(line).is_some_and(|count| *count >= most) && kept.contains(line);
-        for section in page.iter_mut() {
+        for (place, section) in page.iter_mut().enumerate() {
             let is_loose = section.heading.is_empty();
-            section.lines.retain(|line| !(is_repeat(line) && (is_loose || line.len() >= REPEAT_MIN)));
+            let is_header = |line: &String| place == 0 && header.contains(line);
+            section
+                .lines
+                .retain(|line| !(is_repeat(line) && (is_loose || is_header(line) || line.len() >= REPEAT_MIN)));
         }
         kept.extend(page.iter().flat_map(|section| section.lines.iter().cloned()));
     }

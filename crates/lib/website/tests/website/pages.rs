@@ -146,9 +146,23 @@ fn the_name_is_the_part_of_the_title_that_is_no_slogan() {
 }
 
 #[test]
+fn a_menu_item_and_a_town_are_not_the_name() {
+    let name = |title: &str, body: &str| {
+        profile::name(&[page("/", &format!("<title>{title}</title>{body}"))], &Business::default())
+    };
+    for menu in ["<ul><li><a href=/>More</a></ul>", "<div class=dropdown><a href=/><span>More</span></a></div>"] {
+        assert_eq!(name("Stone Wheel", &format!("{menu}<p>More rye is on its way.")), "Stone Wheel", "{menu}");
+    }
+    assert_eq!(name("Fresh flour | Stone Wheel", "<ul><li><a href=/>Stone Wheel</a></ul>"), "Stone Wheel");
+    for (title, said) in [("Stone Wheel in Saltmouth", "Stone Wheel"), ("A Mill in Kent", "A Mill in Kent")] {
+        assert_eq!(name(title, &format!("<p>{said} is old. Come and see {said}.")), said);
+    }
+}
+
+#[test]
 fn topics_are_headings_that_name_something() {
     let text = "<p>There is enough to say about this for a post or two.</p>";
-    let headings = "Welcome|Our services|RYE FLOUR|Opening hours|Mill tours|Ready to bake?|Stone Wheel|Follow us|Rye flour|Since 1890";
+    let headings = "Welcome|Calendar|Our services|RYE FLOUR|Opening hours|Mill tours|Ready to bake?|Stone Wheel|Follow us|Rye flour|Since 1890";
     let html: String = headings.split('|').map(|heading| format!("<h2>{heading}</h2>{text}")).collect();
     let html = format!("{html}<h2>Oats</h2><div class=testimonials><h2>Ada Lovell</h2>{text}</div>");
     assert_eq!(topics::of_pages(&[page("/", &html)], &[], "Stone Wheel"), ["Rye Flour", "Mill tours"]);

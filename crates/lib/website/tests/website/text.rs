@@ -144,6 +144,22 @@ fn a_sites_style_sheets_count_and_what_its_pages_repeat_is_kept_once_or_not_at_a
 }
 
 #[test]
+fn a_line_of_the_sites_header_is_kept_once_and_a_shared_price_everywhere() {
+    for (class, home) in [("top-bar", "<h1>Mill</h1><p>We are open.</p>"), ("strip", "<p>We are open.</p>")] {
+        let read = |own: &str| {
+            page("/", &format!("<div><div class={class}>$10 credit card minimum</div><main>{own}</main></div>"))
+        };
+        let products = ["Rye", "Oats", "Bran"];
+        let mut pages = vec![read(home)];
+        pages.extend(products.map(|name| read(&format!("<h1>{name}</h1><p>We mill it.</p><p>$4</p>"))));
+        site::refine(&mut pages, &[], &|_| None);
+        let texts: Vec<&str> = pages.iter().map(|page| page.text.as_str()).collect();
+        let counts = ["$10", "$4"].map(|price| texts.concat().matches(price).count());
+        assert_eq!(counts, [1, 3], "{texts:?}");
+    }
+}
+
+#[test]
 fn translated_pages_are_skipped() {
     let html = "<html lang=en><a href=/mlyn hreflang=pl>Polski</a><a href=/sv/>x</a><a href=/menu-fr.html>x</a>\
         <a href=/?lang=es>x</a><a href=/en/tours>x</a>";
