@@ -184,7 +184,10 @@ fn an_unreadable_website_offers_pasting_and_corrections_are_kept() {
     until("the plan opens", READING, || window.look_for("//*[@id='week-plan']").map(drop));
     let persona = window.call("list_personas", &json!({}))[0]["persona"].take();
     assert_eq!(json!([persona["text"]["name"], persona["text"]["accounts"]]), json!(["Ada’s bakery", [account]]));
-    assert!(window.call("list_audiences", &json!({})).to_string().contains("Rye starters"));
+    let audiences = window.call("list_audiences", &json!({})).to_string();
+    assert!(audiences.contains("Rye starters") && !audiences.contains("Harbour Bakery"), "{audiences}");
+    let facts = window.call("list_facts", &json!({})).to_string();
+    assert!(facts.contains(r#""title":"Ada’s bakery""#), "{facts}");
     let library = window.call("list_media", &json!({})).to_string();
     assert!(library.contains(&kept) && !library.contains(&left_out), "{library}");
 }

@@ -161,7 +161,7 @@ fn Identity(props: &IdentityProps) -> Html {
                 }
                 <div class="stack grow website-names">
                     <Field id={NAME} label={texts.personas.name()} {error}>
-                        <TextInput id={NAME} {wrong} value={proposal.name.clone()} oninput={session.on_review(|review, name: String| review.proposal.name = name)} />
+                        <TextInput id={NAME} {wrong} value={proposal.name.clone()} oninput={session.on_review(Review::rename)} />
                     </Field>
                     <Field id="website-description" label={t.description()}>
                         <TextArea id="website-description" rows={2} value={proposal.description.clone()} oninput={session.on_review(|review, text: String| review.proposal.description = text)} />

@@ -24,6 +24,10 @@ pub struct Review {
     /// Typed, but not added yet.
     pub topic: String,
     left_out: BTreeSet<Item>,
+    /// The proposed audience's words before and after the name.
+    around_name: Option<(String, String)>,
+    /// The fact that has the name as its title.
+    named_fact: Option<usize>,
 }
 
 impl Review {
@@ -33,7 +37,26 @@ impl Review {
             proposal.accounts.clear();
         }
         let rows = proposal.slots.iter().cloned().map(Row::of).collect();
-        Self { proposal, rows, topic: String::new(), left_out: BTreeSet::new() }
+        // an existing persona's audience may be in the user's own words
+        let around = proposal.audience.split_once(&format!(" {}", proposal.name));
+        let around = around.filter(|_| proposal.persona.is_none() && !proposal.name.is_empty());
+        let around_name = around.map(|(before, after)| (before.to_owned(), after.to_owned()));
+        let named_fact = proposal.facts.iter().position(|fact| fact.title == proposal.name);
+        Self { proposal, rows, topic: String::new(), left_out: BTreeSet::new(), around_name, named_fact }
+    }
+
+    /// The home page's title follows the name, and so does the audience unless the user changed it.
+    pub fn rename(&mut self, name: String) {
+        let proposal = &mut self.proposal;
+        if let Some((before, after)) = &self.around_name
+            && proposal.audience == format!("{before} {}{after}", proposal.name)
+        {
+            proposal.audience = format!("{before} {name}{after}");
+        }
+        if let Some(fact) = self.named_fact.and_then(|place| proposal.facts.get_mut(place)) {
+            fact.title.clone_from(&name);
+        }
+        proposal.name = name;
     }
 
     pub fn keeps(&self, item: Item) -> bool {
