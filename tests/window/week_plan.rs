@@ -88,6 +88,7 @@ fn a_week_is_planned_reviewed_by_keyboard_and_scheduled() {
     window.press(&["e"]);
     window.find("//*[@id='calendar-panel']//textarea").rewrite("Our apple tart costs £9.90.");
     window.find("//article[contains(., 'Our apple tart costs £9.90.')]//*[@class='contradiction']");
+    window.find("//article[contains(., 'Our apple tart costs £9.90.')]//li[contains(., 'schedule it in the editor')]");
     inspect(window, "week-plan-editor");
     window.press(&[key::ESCAPE]);
     shows(window, "#calendar-panel", 0);

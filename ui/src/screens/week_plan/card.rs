@@ -71,7 +71,10 @@ pub fn Card(props: &Props) -> Html {
     let problems = draft.problems.iter().map(|problem| texts.assistant.problem(problem));
     let mut doubts: Vec<String> =
         problems.chain(draft.warnings.iter().map(|one| texts.assistant.warning(one))).collect();
-    if props.stage == Stage::Ready && draft.needs_review() {
+    // keeping a draft doesn't overrule the facts
+    if let Some(contradiction) = draft.contradictions.first().filter(|_| props.stage == Stage::Ready) {
+        doubts.push(texts.plan_problems.contradiction(&contradiction.found));
+    } else if props.stage == Stage::Ready && draft.needs_review() {
         doubts.push(if draft.problems.is_empty() { t.needs_writing() } else { t.needs_review() }.to_owned());
     }
     let has_policy = draft.networks.iter().any(|one| one.forbids_duplicates() || one.closing_notice().is_some());
