@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 use testkit::model::Reply;
+use testkit::sites::Site;
 use testkit::{TeamServer, picture};
 
 use super::Scene;
@@ -174,6 +175,26 @@ fn a_post_keeps_every_sentence_its_photo_and_its_link_and_moves_if_its_slot_is_t
         let texts: Vec<&str> = list(&content["parts"]).iter().map(|part| part["text"].as_str().unwrap()).collect();
         assert_eq!((texts.len(), texts.join(" ")), (parts, format!("{long}\n\nhttps://bakery.example.com/tarts")));
     }
+}
+
+#[test]
+fn a_posts_internal_title_is_not_published_as_alt_text() {
+    let (scene, site) = (Scene::bare(), Site::empty());
+    let persona = set_up(&scene.laptop, &["linkedin"]);
+    site.put("/a.png", 200, picture::png(900, 600, 1));
+    scene.ask("change_settings", json!({ "settings": { "private_servers": [site.exception()] } }));
+    let photo = json!({ "url": format!("{}a.png", site.url()), "page": site.url() });
+    let proposal = json!({ "persona": persona, "name": "Bakery", "url": site.url(), "photos": [photo] });
+    scene.ask("accept_persona", json!({ "proposal": proposal }));
+    let brief = scene.ask("get_week_brief", json!({ "from": next_week(), "contact_sheet": true }));
+    let mut plan = answer(&brief);
+    plan["posts"] = json!([{ "slot": plan["posts"][0]["slot"], "title": "Slow seller", "text": RYE, "photo": brief["photos"][0][0] }]);
+    paste(&scene.laptop, &persona, &plan.to_string());
+    let image = drafts(&scene.laptop).remove(0)["image"].take();
+    assert_eq!(
+        json!([image["media"], image["alt"].as_str().unwrap_or_default()]),
+        json!([brief["photos"][0][1].as_str().unwrap(), ""])
+    );
 }
 
 #[test]

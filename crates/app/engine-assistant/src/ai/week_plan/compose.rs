@@ -109,7 +109,8 @@ impl Planner {
         let is_sharp = file.as_ref().is_some_and(|file| file.width.max(file.height) >= ON_CARD_MIN);
         let (mut slides, mut shows_photo) = post.slides(file.is_some());
         if slides.is_empty() || (shows_photo && !is_sharp && slides.len() == 1) {
-            match self.show_photo(draft, photo, &post.alt, &topic.source.title).await {
+            // the writer's title is for the calendar, and doesn't describe the photo
+            match self.show_photo(draft, photo, &post.alt, "").await {
                 Ok(true) => return Ok(Some(PictureKind::Photo)),
                 Ok(false) => {}
                 Err(error) => tracing::warn!(code = ?error.code, "a photo could not be added to a planned draft"),
