@@ -93,6 +93,8 @@ fn only_the_posts_that_the_client_approved_reach_bluesky() {
     window.call("edit_draft", &json!({ "post": edited, "read": post["version"], "draft": post["draft"] }));
     window.show(&format!("#/compose/{}", edited.as_str().unwrap()), ".client-mark");
     window.see("Ask client again");
+    window.command("Publish now");
+    window.find("//dialog[@open][contains(., 'without the client’s approval')]//*[@id='confirm-publish'][@disabled]");
     for post in [&refused, &edited, &approved] {
         window.call("publish_now", &json!({ "post": post, "read": stored(post)["version"] }));
     }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use contract::accounts::ListAccounts;
+use contract::client_reviews::ListClientPosts;
 use contract::posts::{CreatePost, DeletePost};
 use contract::queues::ListQueues;
 use contract::series::SeriesView;
@@ -25,7 +26,7 @@ use super::present::PresentPeople;
 use super::primary::{Primary, is_locked, primary};
 use super::save::{Act, Event};
 use super::save_line::SaveLine;
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_query, use_query_if};
 use crate::components::policies::PolicyWarnings;
 use crate::components::{Bar, Button, Dialog, Glyph, Icon, IconButton, Look, Menu, MenuItem, Status, TextInput};
 use crate::frame::bring::{BringDialog, use_bringable};
@@ -569,6 +570,8 @@ fn ConfirmNow(props: &ConfirmProps) -> Html {
     let (texts, _, _) = use_frame();
     let t = &texts.compose;
     let all = use_query(ListAccounts {}).data.unwrap_or_default();
+    let clients = use_query_if(props.post.filter(|_| props.open).map(|post| ListClientPosts { post: Some(post) }));
+    let is_stopped = clients.data.unwrap_or_default().values().any(|one| one.stopped);
     let chosen = all.iter().map(|view| &view.account).filter(|account| props.accounts.contains(&account.id));
     let (manual, automatic): (Vec<_>, Vec<_>) =
         chosen.partition(|account| account.is_by_hand() || props.sheet.pipeline().draft().reminds(account));
@@ -576,13 +579,14 @@ fn ConfirmNow(props: &ConfirmProps) -> Html {
     let footer = html! {
         <>
             <Button look={Look::Quiet} onclick={props.onclose.reform(|_: MouseEvent| ())}>{ texts.frame.cancel() }</Button>
-            <Button id="confirm-publish" look={Look::Go} icon={Icon::Send} onclick={props.onconfirm.reform(|_: MouseEvent| ())}>{ t.publish_now() }</Button>
+            <Button id="confirm-publish" look={Look::Go} icon={Icon::Send} disabled={is_stopped} onclick={props.onconfirm.reform(|_: MouseEvent| ())}>{ t.publish_now() }</Button>
         </>
     };
     html! {
         <Dialog open={props.open} title={t.publish_now()} onclose={props.onclose.clone()} {footer}>
             <div id="publish-to" class="stack">
-                if props.asks { <p>{ t.publish_now_asks() }</p> } else if !automatic.is_empty() { <p>{ t.publish_now_what(automatic.len()) }</p> }
+                if is_stopped { <p>{ texts.client_review.stopped() }</p> }
+                else if props.asks { <p>{ t.publish_now_asks() }</p> } else if !automatic.is_empty() { <p>{ t.publish_now_what(automatic.len()) }</p> }
                 if !automatic.is_empty() { <ul>{ for automatic.iter().map(name) }</ul> }
                 if !manual.is_empty() { <p>{ t.publish_now_manual() }</p><ul>{ for manual.iter().map(name) }</ul> }
             </div>
