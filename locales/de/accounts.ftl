@@ -81,6 +81,7 @@ fault-profile = Das ist keine Adresse. Sie beginnt mit https://.
 
 choose-network = Wählen Sie das Netzwerk Ihres Kontos.
 connect-at = { $network }-Konto verbinden
+join-persona = Konto zu { $persona } hinzufügen
 reconnect-at = { $network }-Konto neu verbinden
 handle = Handle
 handle-hint = Zum Beispiel ada.bsky.social oder Ihre eigene Domain.

@@ -104,6 +104,8 @@ fault-profile = Enter a URL that starts with https://.
 choose-network = Choose a network.
 # $network (String)
 connect-at = Connect an account on { $network }
+# $persona (String)
+join-persona = Add the account to { $persona }
 # $network (String)
 reconnect-at = Reconnect your account on { $network }
 handle = Handle

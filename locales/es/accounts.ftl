@@ -77,6 +77,7 @@ fault-profile = Escribe una URL que empiece por https://.
 
 choose-network = Elige una red.
 connect-at = Conectar una cuenta de { $network }
+join-persona = Añadir la cuenta a { $persona }
 reconnect-at = Reconectar tu cuenta de { $network }
 handle = Nombre de usuario
 handle-hint = Por ejemplo, ada.bsky.social o tu propio dominio.

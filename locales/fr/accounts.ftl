@@ -74,6 +74,7 @@ fault-no-name = Saisissez le nom du compte.
 fault-profile = Saisissez une URL commençant par https://.
 choose-network = Choisissez un réseau.
 connect-at = Connecter un compte { $network }
+join-persona = Ajouter le compte à { $persona }
 reconnect-at = Reconnecter votre compte { $network }
 handle = Pseudo
 handle-hint = Par exemple ada.bsky.social, ou votre domaine.

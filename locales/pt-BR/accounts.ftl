@@ -74,6 +74,7 @@ fault-no-name = Informe o nome da conta.
 fault-profile = Informe uma URL que comece com https://.
 choose-network = Escolha uma rede.
 connect-at = Conectar conta do { $network }
+join-persona = Adicionar a conta a { $persona }
 reconnect-at = Reconectar sua conta do { $network }
 handle = Nome de usuário
 handle-hint = Por exemplo, ada.bsky.social ou seu próprio domínio.

@@ -79,3 +79,28 @@ fn a_client_is_set_up_on_one_page_and_the_palette_reaches_the_rest() {
         assert!(["organisation", "team posts", "Legal hold"].iter().all(|word| !text.contains(word)), "{text}");
     }
 }
+
+#[test]
+#[ignore = "full suite"]
+fn a_new_account_joins_the_only_persona_unless_that_is_unticked() {
+    let Some(desk) = Desk::new() else { return };
+    let window = desk.open_past_welcome();
+    let text = json!({ "name": "Florist", "color": "fern", "voice": "", "audience": "", "accounts": [] });
+    window.call("save_persona", &json!({ "text": text }));
+    go(&window, "Accounts");
+    for (name, joins) in [("private", false), ("tulips", true)] {
+        by_id(&window, "connect-account").click();
+        let offer = by_id(&window, "connect-persona");
+        if !joins {
+            offer.click();
+        }
+        by_id(&window, "choose-linkedin").click();
+        by_id(&window, "connect-manually").click();
+        window.field("Account name").write(name);
+        window.find("//dialog[@open]//button[contains(., 'Add')]").click();
+        window.find(&format!("//body[not(.//dialog[@open])]//ul[contains(@class, 'accounts')][contains(., '{name}')]"));
+    }
+    window.find("//ul[contains(@class, 'accounts')]/li[contains(., 'tulips')][contains(., 'Florist')]");
+    let personas = window.call("list_personas", &json!({}));
+    assert_eq!(personas[0]["persona"]["text"]["accounts"].as_array().unwrap().len(), 1);
+}

@@ -17,7 +17,7 @@ use super::by_hand::ByHandForm;
 use super::choose::Choose;
 use super::connect::{Action, Connect, Order, Step, Way, needs_app};
 use super::form::{ChooseNetwork, SignInForm};
-use super::join::use_join;
+use super::join::{use_join, use_only_persona};
 use super::plugin::PluginForm;
 use super::service::ServiceForm;
 use super::ways::{ChooseWay, ConfirmManual};
@@ -67,8 +67,9 @@ pub fn ConnectDialog(props: &Props) -> Html {
     };
     let now = state.borrow().clone();
     let tests = !props.caller_tests && now.form.way != Way::ByHand;
-    let chosen = use_persona();
-    let join = use_join(props.persona.or(chosen).filter(|_| now.form.reconnect.is_none()));
+    let chosen = props.persona.or(use_persona());
+    let (offer, only) = use_only_persona();
+    let join = use_join(chosen.or(only).filter(|_| now.form.reconnect.is_none()));
     // `Choose` reports all of its accounts, and the sign-in's result only the first
     let (on_connected, has_chosen) = (join.clone(), use_mut_ref(|| false));
     if !matches!(now.step, Step::Done { .. } | Step::Browser { .. }) {
@@ -172,8 +173,10 @@ pub fn ConnectDialog(props: &Props) -> Html {
     let is_service = matches!(now.step, Step::Service { .. });
     let has_guide = now.form.way != Way::ByHand && needs_app(now.form.network) && !is_service;
     let wide = has_guide || matches!(now.step, Step::ChooseNetwork | Step::ChooseWay);
+    let is_first_step = std::mem::discriminant(&now.step) == std::mem::discriminant(&props.start.step);
+    let offers = chosen.is_none() && now.form.reconnect.is_none() && is_first_step;
     let sticky = now.flow().is_some();
-    html! { <Dialog open=true {title} {onclose} {sticky} warning={texts.frame.close_running()} {wide} class={classes!("connect")}><div ref={area}>{ body }</div></Dialog> }
+    html! { <Dialog open=true {title} {onclose} {sticky} warning={texts.frame.close_running()} {wide} class={classes!("connect")}> if offers { { offer } } <div ref={area}>{ body }</div></Dialog> }
 }
 
 async fn report_failed_test(accounts: Vec<AccountId>, toaster: Toaster) {

@@ -6,8 +6,30 @@ use domain::id::{AccountId, PersonaId};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::call;
+use crate::backend::{call, use_query};
 use crate::frame::context::use_toaster;
+use crate::frame::team::use_team;
+use crate::i18n::use_texts;
+
+/// If the workspace has only one persona: a checkbox that offers it, and the persona while that is ticked.
+#[hook]
+pub fn use_only_persona() -> (Html, Option<PersonaId>) {
+    let (texts, team, is_ticked) = (use_texts(), use_team(), use_state_eq(|| true));
+    let personas = use_query(ListPersonas {}).data.unwrap_or_default();
+    let only = match personas.as_slice() {
+        [only] if team.is_none_or(|team| team.role.may_manage_personas()) => &only.persona,
+        _ => return (Html::default(), None),
+    };
+    let checked = *is_ticked;
+    let onchange = move |_: Event| is_ticked.set(!checked);
+    let offer = html! {
+        <label class="row connect-persona">
+            <input id="connect-persona" type="checkbox" {checked} {onchange} />
+            { texts.accounts.join_persona(&only.text.name) }
+        </label>
+    };
+    (offer, checked.then_some(only.id))
+}
 
 /// The callback takes the accounts that the dialog connected.
 #[hook]
