@@ -43,9 +43,12 @@ client = Client
 file-language = Client’s language
 first-day = From
 last-day = To
+contradicts-facts = Contradicts your facts
+needs-review = Needs your review
 no-posts = Nothing is planned for this client on these days.
 note = Message to the client (optional)
 ready = Ready to send
+ready-zip = The download is a ZIP file with a web page and a PDF. Unzip it first.
 ready-hint = Send both files by email or chat. The web page has buttons and writes a reply for you to paste. The PDF opens on any phone.
 web-page = Web page
 # $client (String)

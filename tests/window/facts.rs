@@ -4,7 +4,7 @@ use serde_json::json;
 use testkit::until_is;
 use testkit::window::key;
 
-use crate::desk::{Desk, PATIENCE, add_manual, lists_persona};
+use crate::desk::{Desk, PATIENCE, add_manual, by_id, lists_persona};
 
 #[test]
 #[ignore = "full suite"]
@@ -97,4 +97,33 @@ fn an_approver_sees_the_contradiction_in_the_sample() {
     window.show("#/approvals", ".approval-detail");
     window.find("//article//ul[count(li)=1]/*[@class='contradiction'][contains(., 'Your facts say £12, not £11.50.')]");
     window.shot("facts-approval");
+}
+
+#[test]
+#[ignore = "full suite"]
+fn a_post_that_contradicts_the_facts_goes_to_the_client_only_if_it_is_ticked() {
+    let Some(mut desk) = Desk::new() else { return };
+    // about noon, so that the week doesn't end before the posts are due
+    let hour = testkit::scripted::now().to_zoned(jiff::tz::TimeZone::UTC).hour();
+    desk.set("TZ", &format!("Etc/GMT{:+}", hour - 12));
+    let window = desk.open_past_welcome();
+    let account = add_manual(&window, "x", "@bakery");
+    let text = json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [account] });
+    window.call("save_persona", &json!({ "text": text }));
+    let persona = window.call("list_personas", &json!({}))[0]["persona"]["id"].take();
+    window.call("save_fact", &json!({ "persona": persona, "text": "A sourdough loaf costs €7." }));
+    let now: jiff::Timestamp = window.call("get_program", &json!({}))["now"].as_str().unwrap().parse().unwrap();
+    let local = (now + jiff::SignedDuration::from_hours(1)).strftime("%Y-%m-%dT%H:%M:00").to_string();
+    for text in ["Rye is back.", "A sourdough loaf costs €5."] {
+        let base = json!({ "parts": [{ "text": text, "images": [] }], "content_warning": "", "visibility": "public" });
+        let draft = json!({ "title": "", "persona": persona, "base": base, "targets": [{ "account": account }] });
+        let post = window.call("create_post", &json!({ "draft": draft }))["post"].take();
+        window.call("schedule_post", &json!({ "post": post, "read": 1, "when": { "local": local, "zone": "UTC" } }));
+    }
+    window.show("#/calendar", ".calendar");
+    by_id(&window, "client-review").click();
+    let tick = window.find("//label[contains(., '€5')][contains(., 'Contradicts your facts')]/input");
+    window.see("Export 1 post");
+    tick.click();
+    window.see("Export 2 posts");
 }

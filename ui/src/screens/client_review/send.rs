@@ -1,12 +1,14 @@
 //! The dialog that makes a review's files.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use contract::Code;
 use contract::client_reviews::{ClientPost, ExportReview, ExportedReview, PreviewReview};
+use contract::facts::ListOutdatedPosts;
 use contract::personas::ListPersonas;
 use contract::program::Language;
 use contract::reports::{OpenReport, SaveReportAs};
+use contract::week_plan::ListPlannedDrafts;
 use domain::document::client_decisions::ClientState;
 use domain::id::{PersonaId, PostId};
 use jiff::civil::Date;
@@ -16,7 +18,8 @@ use super::marks::badge;
 use super::{ClientRequirement, title};
 use crate::backend::{call, use_action, use_query, use_query_if};
 use crate::components::{
-    Button, DateField, Dialog, Empty, Field, Icon, Look, Notice, NoticeTone, Select, Skeleton, TextArea, To, view,
+    Button, DateField, Dialog, Empty, Field, Glyph, Icon, Look, Notice, NoticeTone, Select, Skeleton, TextArea, To,
+    view,
 };
 use crate::frame::context::use_frame;
 use crate::frame::persona::use_persona;
@@ -34,6 +37,28 @@ pub struct Props {
     pub onclose: Callback<()>,
 }
 
+/// The posts that should be corrected before a client sees them, each with the reason. `None` while they are checked.
+#[hook]
+fn use_doubts() -> Option<BTreeMap<PostId, &'static str>> {
+    let (texts, _, _) = use_frame();
+    let (planned, outdated) = (use_query(ListPlannedDrafts::default()), use_query(ListOutdatedPosts {}));
+    if (planned.data.is_none() && planned.error.is_none()) || (outdated.data.is_none() && outdated.error.is_none()) {
+        return None;
+    }
+    let (t, mut doubts) = (texts.client_review, BTreeMap::new());
+    for draft in &planned.data.unwrap_or_default().drafts {
+        if !draft.contradictions.is_empty() {
+            doubts.insert(draft.post, t.contradicts_facts());
+        } else if draft.needs_review() {
+            doubts.insert(draft.post, t.needs_review());
+        }
+    }
+    for post in outdated.data.unwrap_or_default().iter().filter_map(|one| one.post) {
+        doubts.insert(post, t.contradicts_facts());
+    }
+    Some(doubts)
+}
+
 #[component]
 pub fn SendDialog(props: &Props) -> Html {
     let (texts, clock, _) = use_frame();
@@ -41,7 +66,7 @@ pub fn SendDialog(props: &Props) -> Html {
     let (shown, personas) = (use_persona(), use_query(ListPersonas {}).data);
     let (picked, language) = (use_state_eq(|| props.persona), use_state_eq(|| None::<Language>));
     let (from, to) = (use_state_eq(|| props.from.to_string()), use_state_eq(|| props.to.to_string()));
-    let (note, toggled) = (use_state_eq(String::new), use_state_eq(BTreeSet::<PostId>::new));
+    let (note, ticks) = (use_state_eq(String::new), use_state_eq(BTreeMap::<PostId, bool>::new));
     let (action, done) = (use_action(), use_state_eq(|| None::<ExportedReview>));
     let clients = || {
         personas
@@ -53,6 +78,7 @@ pub fn SendDialog(props: &Props) -> Html {
     let persona = (*picked).or(shown).or(clients().next().map(|first| first.id));
     let preview =
         use_query_if(persona.map(|_| PreviewReview { persona, from: from.parse().ok(), to: to.parse().ok() }));
+    let doubts = use_doubts();
     let onclose = props.onclose.clone();
     if let Some(files) = &*done {
         return html! { <Files files={files.clone()} {onclose} /> };
@@ -70,7 +96,9 @@ pub fn SendDialog(props: &Props) -> Html {
     };
     let current = preview.data.as_ref().filter(|_| !preview.previous && preview.error.is_none());
     let is_chosen = |one: &ClientPost| {
-        matches!(one.state, ClientState::Approved | ClientState::ChangesRequested) == toggled.contains(&one.post)
+        let is_answered = matches!(one.state, ClientState::Approved | ClientState::ChangesRequested);
+        let passed = doubts.as_ref().is_some_and(|all| !all.contains_key(&one.post));
+        ticks.get(&one.post).copied().unwrap_or(passed && !is_answered)
     };
     let posts: Vec<PostId> =
         current.iter().flat_map(|found| &found.posts).filter(|one| is_chosen(one)).map(|one| one.post).collect();
@@ -94,12 +122,19 @@ pub fn SendDialog(props: &Props) -> Html {
         })
     };
     let row = |one: &ClientPost| {
-        let (toggled, post) = (toggled.clone(), one.post);
-        let onchange = move |_: Event| toggled.set(&*toggled ^ &BTreeSet::from([post]));
+        let (ticks, post, checked) = (ticks.clone(), one.post, is_chosen(one));
+        let onchange = move |_: Event| {
+            let mut changed = (*ticks).clone();
+            changed.insert(post, !checked);
+            ticks.set(changed);
+        };
         html! {
             <label class="row" key={post.to_string()}>
-                <input type="checkbox" checked={is_chosen(one)} {onchange} />
+                <input type="checkbox" {checked} {onchange} />
                 <bdi class="grow">{ title(&one.title, texts) }</bdi>
+                if let Some(doubt) = doubts.as_ref().and_then(|all| all.get(&post)) {
+                    <span class="row sm client-warning"><Glyph icon={Icon::Warning} />{ *doubt }</span>
+                }
                 if one.state != ClientState::NotSent { { badge(one.state, texts) } }
                 if let Some(at) = one.due_at { <time class="sm muted num">{ clock.moment(at) }</time> }
             </label>
@@ -188,6 +223,7 @@ fn Files(props: &FilesProps) -> Html {
     html! {
         <Dialog open=true title={t.ready()} wide=true onclose={props.onclose.clone()} {footer}>
             <div class="stack">
+                if is_in_browser() { <p>{ t.ready_zip() }</p> }
                 <p>{ t.ready_hint() }</p>
                 if !is_in_browser() { <div class="client-posts">{ file(t.web_page(), &files.path) }{ file("PDF", &files.pdf) }</div> }
                 <p id="client-path" class="sm muted files-path">{ &files.path }</p>
