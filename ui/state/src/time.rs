@@ -105,6 +105,9 @@ impl TimeTexts {
 
     /// "16–22 November 2026", "30 Nov – 6 Dec 2026"
     pub fn days(&self, first: Date, last: Date) -> String {
+        if first == last {
+            return self.date(first);
+        }
         if (first.year(), first.month()) == (last.year(), last.month()) {
             let days = self.days_of(first.day(), last.day(), pick(&self.months(), month_index(last)));
             return self.with_year(&days, last.year());
@@ -267,6 +270,7 @@ mod tests {
         assert_eq!(english().time.near_day(date(2026, 11, 23), today), "Tomorrow");
         assert_eq!(english().time.month_title(today), "November 2026");
         assert_eq!(english().time.days(date(2026, 11, 16), today), "16–22 November 2026");
+        assert_eq!(english().time.days(today, today), "22 Nov 2026");
         assert_eq!(german().time.days(date(2026, 11, 16), today), "16.–22. November 2026");
         assert_eq!(english().time.days(date(2026, 11, 30), date(2026, 12, 6)), "30 Nov – 6 Dec 2026");
         assert_eq!(german().time.days(date(2026, 12, 28), date(2027, 1, 3)), "28. Dez. 2026 – 3. Jan. 2027");
