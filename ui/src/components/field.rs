@@ -193,9 +193,16 @@ pub struct SelectProps {
 pub fn Select(props: &SelectProps) -> Html {
     let onchange =
         props.onchange.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value().into());
+    let (node, is_listed) = (use_node_ref(), props.options.iter().any(|(key, _)| *key == props.value));
+    // an option that the user once chose ignores its `selected` attribute
+    use_effect_with((node.clone(), props.value.clone()), move |(node, value)| {
+        if let Some(select) = node.cast::<HtmlSelectElement>().filter(|select| is_listed && select.value() != **value) {
+            select.set_value(value);
+        }
+    });
     html! {
         <span class="select">
-            <select id={props.id.clone()} class="input" disabled={props.disabled} aria-label={props.label.clone()} {onchange}>
+            <select ref={node} id={props.id.clone()} class="input" disabled={props.disabled} aria-label={props.label.clone()} {onchange}>
                 { for props.options.iter().map(|(key, text)| html! {
                     <option value={key.clone()} selected={*key == props.value} key={key.to_string()}>{ text.clone() }</option>
                 }) }

@@ -9,8 +9,7 @@ use domain::captions;
 use domain::document::subtitles::{Sentence, Subtitles as Stored};
 use domain::id::MediaId;
 use ui_state::screens::video_editor::{Line, Transcript, clock};
-use wasm_bindgen::JsCast as _;
-use web_sys::{Element, File, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use web_sys::{Element, File, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::filtered;
@@ -62,11 +61,7 @@ pub fn TranscriptPanel(props: &Props) -> Html {
     let (wanted_page, last_page) = (use_state_eq(|| 0_usize), transcript.lines.len().saturating_sub(1) / PAGE);
     let (page, onpage) = (last_page.min(*wanted_page), wanted_page.setter().to_callback());
     let list = use_node_ref();
-    use_effect_with((page, list.clone()), |(page, list)| {
-        // an option that was once chosen by hand ignores its `selected` attribute
-        if let Some(select) = platform::document().and_then(|document| document.get_element_by_id("video-page")) {
-            select.unchecked_into::<HtmlSelectElement>().set_value(&page.to_string());
-        }
+    use_effect_with((page, list.clone()), |(_, list)| {
         if let Some(list) = list.cast::<Element>() {
             list.set_scroll_top(0);
         }
