@@ -60,7 +60,7 @@ async fn save_subtitles(call: &Call, command: SaveSubtitles) -> Result<Subtitles
 
 #[handler]
 async fn import_subtitles(call: &Call, command: ImportSubtitles) -> Result<SubtitlesSaved, ApiError> {
-    let (_, Video { duration_ms, .. }) = self::video(call, command.media).await?;
+    let (_, Video { duration_ms, .. }) = super::measured_video(call, command.media).await?;
     let bytes = BASE64.decode(&command.data);
     let bytes = bytes.map_err(|_| ApiError::new(Code::BadRequest, "The file's data isn't valid Base64."))?;
     let sentences =
