@@ -37,6 +37,7 @@ fn a_sentence_of_a_posts_video_becomes_a_vertical_clip_and_can_be_undone() {
     window.find("//textarea[@aria-label='Sentence 2']").click();
     window.press(&[key::CONTROL, "a"]);
     window.type_keys("Fresh bread today.");
+    window.find("//*[@class='video-caption'][@data-text='Fresh bread today.']");
     let move_right = |id: &str| {
         window.find(&format!("//*[@id='{id}']"));
         window.script("document.getElementById(arguments[0]).focus()", &[json!(id)]);

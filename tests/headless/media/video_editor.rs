@@ -19,28 +19,28 @@ const COLOURS: &str = "-f lavfi -i color=red:s=192x108:d=1[r];color=lime:s=192x1
     [r][g][b]concat=3,drawbox=x=128:c=white:t=fill";
 
 /// `arguments` are separated by spaces.
-fn run(program: &str, arguments: &str, file: &Path) -> Vec<u8> {
+pub(super) fn run(program: &str, arguments: &str, file: &Path) -> Vec<u8> {
     let arguments = arguments.split(' ').map(|argument| if argument == "FILE" { file } else { Path::new(argument) });
     let output = Command::new(program).args(["-v", "error"]).args(arguments).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     output.stdout
 }
 
-fn make(laptop: &Inside, name: &str, arguments: &str) -> Value {
+pub(super) fn make(laptop: &Inside, name: &str, arguments: &str) -> Value {
     let folder = tempfile::tempdir().unwrap();
     run("ffmpeg", &format!("{arguments} FILE"), &folder.path().join(name));
     brought(laptop, name, &std::fs::read(folder.path().join(name)).unwrap())["id"].take()
 }
 
 /// A video as a network would get it.
-struct Output {
+pub(super) struct Output {
     id: Value,
-    file: tempfile::NamedTempFile,
+    pub file: tempfile::NamedTempFile,
     streams: Value,
 }
 
 impl Output {
-    fn of(laptop: &Inside, edit: Value) -> Self {
+    pub fn of(laptop: &Inside, edit: Value) -> Self {
         let (id, file) =
             (ask(laptop, "edit_video", edit)["media"]["id"].take(), tempfile::NamedTempFile::new().unwrap());
         let chunk = ask(laptop, "read_video", json!({ "media": id }));
@@ -104,8 +104,8 @@ fn chosen_sentences_become_a_vertical_clip_with_their_subtitles_as_plain_text() 
     let utf16: Vec<u8> = srt.encode_utf16().flat_map(u16::to_le_bytes).collect();
     let base =
         ask(&laptop, "import_subtitles", json!({ "media": media, "data": BASE64.encode(utf16) }))["sentences"].take();
-    // two corrections from the same start are both kept
-    for (index, text) in [(0, " Red "), (1, "Green")] {
+    // corrections from the same start are all kept
+    for (index, text) in [(0, " Red "), (1, "Green"), (2, markup)] {
         let mut corrected = base.clone();
         corrected[index]["text"] = text.into();
         ask(&laptop, "save_subtitles", json!({ "media": media, "sentences": corrected, "base": base }));
@@ -124,7 +124,7 @@ fn chosen_sentences_become_a_vertical_clip_with_their_subtitles_as_plain_text() 
     assert_eq!(between.2, 0);
     // as markup it would be at the top, on two lines, or shorter
     for (top, bottom, _) in [red, marked] {
-        assert!(top > 400 && bottom < 640 * 68 / 100, "{top} to {bottom}");
+        assert!(top > 380 && bottom < 640 * 65 / 100, "{top} to {bottom}");
     }
     assert!(red.2 > 50 && marked.2 > 3 * red.2, "{red:?} {marked:?}");
     assert_eq!(sentences(&laptop, &clip.id), [(200, 800, "Red".into()), (1_200, 1_800, markup.into())]);
