@@ -385,6 +385,7 @@ done = Fertig
 delete = Löschen
 back = Zurück
 retry = Erneut versuchen
+paste-too-long = Dieser Text ist zu lang zum Einfügen. Kopieren Sie höchstens { $limit } Zeichen.
 details = Details
 loading = Wird geladen
 copy = Kopieren

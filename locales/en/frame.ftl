@@ -449,6 +449,8 @@ done = Done
 delete = Delete
 back = Back
 retry = Try again
+# $limit (Number)
+paste-too-long = This text is too long to paste here. Copy at most { $limit } characters.
 details = Details
 loading = Loading
 copy = Copy

@@ -373,6 +373,7 @@ done = Listo
 delete = Eliminar
 back = Atrás
 retry = Reintentar
+paste-too-long = Este texto es demasiado largo para pegarlo aquí. Copia { $limit } caracteres como máximo.
 details = Detalles
 loading = Cargando
 copy = Copiar

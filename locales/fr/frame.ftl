@@ -368,6 +368,7 @@ done = Terminé
 delete = Supprimer
 back = Retour
 retry = Réessayer
+paste-too-long = Ce texte est trop long pour être collé ici. Copiez { $limit } caractères au maximum.
 details = Détails
 loading = Chargement
 copy = Copier

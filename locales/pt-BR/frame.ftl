@@ -368,6 +368,7 @@ done = Pronto
 delete = Excluir
 back = Voltar
 retry = Tentar de novo
+paste-too-long = Este texto é longo demais para colar aqui. Copie no máximo { $limit } caracteres.
 details = Detalhes
 loading = Carregando
 copy = Copiar
