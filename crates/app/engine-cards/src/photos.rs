@@ -93,8 +93,7 @@ async fn preview_photo_logo(call: &Call, command: PreviewPhotoLogo) -> Result<Op
     let (photo, call) = open(call, edit.media, edit.persona).await?;
     let Some(wanted) = edit.logo.zip(logo(&call).await?.map(|logo| logo.id)) else { return Ok(None) };
     let folder = call.engine.content_folder();
-    let _place = call.host.image_places().acquire().await.map_err(|error| internal(&error))?;
-    let made = blocking(move || stamp(&folder, &photo, framing, wanted)).await??;
+    let made = call.decoding(move || stamp(&folder, &photo, framing, wanted)).await?;
     Ok(made.map(|(png, size)| LogoPreview { image: format!("data:image/png;base64,{}", BASE64.encode(png)), size }))
 }
 
