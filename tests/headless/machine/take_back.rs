@@ -1,5 +1,7 @@
 //! Ada takes her workspace back from an always-on machine.
 
+use std::fs::File;
+use std::path::Path;
 use std::time::Duration;
 
 use serde_json::{Value, json};
@@ -134,4 +136,27 @@ fn a_running_machine_stops_for_everyone_and_the_workspace_can_move_again() {
     ask(&ada, "get_image", json!({ "media": image["id"], "size": "full" }));
     let insights = ask(&ada, "get_insights", json!({ "from": "2026-01-01", "to": "2026-01-31" }));
     assert_eq!(insights["posts"][0]["text"], "Old loaf");
+}
+
+#[test]
+#[ignore = "full suite"]
+fn moving_and_taking_back_wait_for_the_daily_backup() {
+    let (machine, mut ada) = (Machine::start(), Device::new());
+    ada.set("SENDOFF_PASSPHRASE", ada::PASSPHRASE);
+    ada::make_vault(&ada);
+    ask(&ada, "save_idea", json!({ "text": { "title": "Scones", "note": "", "link": "", "tags": [] } }));
+    ask(&ada, "pair_machine", json!({ "code": machine.first_code() }));
+    let during_a_backup = |folder: &Path, command: &str| {
+        let lock = File::create(folder.join("backup.lock")).unwrap();
+        lock.lock().unwrap();
+        std::thread::spawn(move || {
+            std::thread::sleep(Duration::from_secs(10));
+            lock.unlock().unwrap();
+        });
+        ask(&ada, command, json!({}))
+    };
+    let moved = during_a_backup(&ada.profile(), "move_to_machine");
+    let team = ada.profile().join("teams").join(moved["organisation"].as_str().unwrap());
+    assert_eq!(during_a_backup(&team, "take_back_workspace")["machine_stopped"], true);
+    assert!(ask(&ada, "get_ideas", json!({})).to_string().contains("Scones"));
 }

@@ -159,7 +159,7 @@ async fn begin(host: &Host, command: MoveToMachine) -> Result<Move, ApiError> {
         engine_delivery::clients::check_server(&there).await?;
     }
     settings::carry_over(own, &there).await?;
-    let backup = own.store.backup(own.now()).await.map_err(|error| errors::open(&error))?;
+    let backup = own.store.backup_when_free(own.now()).await.map_err(|error| errors::open(&error))?;
     tokio::fs::copy(backup, own.folder.join(BACKUP)).await.map_err(|error| storage_io(&error))?;
     let state = Move {
         id: own.fresh_id()?,

@@ -202,7 +202,7 @@ async fn finish(host: &Host, there: &Engine) -> Result<(), ApiError> {
     if let Some(folders) = there.store.setting(engine_media::PHOTO_FOLDERS).await.map_err(storage)? {
         own.put_setting(engine_media::PHOTO_FOLDERS, &folders).await?;
     }
-    let copy = there.store.backup(own.now()).await.map_err(|error| errors::open(&error))?;
+    let copy = there.store.backup_when_free(own.now()).await.map_err(|error| errors::open(&error))?;
     own.store.copy_history(&copy).await.map_err(storage)?;
     let kept = own.folder.join(store::DatabaseFiles::BEFORE_MOVE);
     engine_core::blocking::blocking(move || disk::rename(copy, kept))

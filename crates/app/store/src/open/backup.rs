@@ -45,6 +45,20 @@ impl Store {
         make(&self.dir.join(DATABASE), &self.dir, schema, now, || self.key()).await
     }
 
+    /// Like [`Store::backup`], but waits for a running backup or conversion to finish.
+    ///
+    /// # Errors
+    /// The disk is full or fails, or the copy is damaged.
+    #[boxed::boxed]
+    pub async fn backup_when_free(&self, now: Timestamp) -> Result<PathBuf, OpenError> {
+        loop {
+            match self.backup(now).await {
+                Err(OpenError::InUse) => drop(wait_for_lock(&self.dir).await?),
+                result => return result,
+            }
+        }
+    }
+
     /// As [`Store::backup`], if the newest one is more than a day away from `now`; `None` if none was due, or another
     /// process is making one.
     ///
@@ -149,6 +163,12 @@ fn move_aside(dir: &Path, now: Timestamp) -> Result<Option<PathBuf>, OpenError> 
     files::sync_dir(dir)?;
     tracing::warn!("a damaged database was set aside");
     Ok(Some(aside))
+}
+
+pub(crate) async fn wait_for_lock(dir: &Path) -> Result<ProfileLock, OpenError> {
+    let lock = ProfileLock::named(dir, BACKUP_LOCK)?;
+    let waited = tokio::task::spawn_blocking(move || lock.wait_alone().map(|()| lock)).await;
+    waited.unwrap_or(Err(OpenError::InUse))
 }
 
 /// `key` is called under the backup lock, which a conversion holds too.

@@ -9,7 +9,7 @@ use sea_orm::{ConnectionTrait, DatabaseConnection};
 use crate::Store;
 use crate::error::{OpenError, StoreError};
 use crate::open::connect::{self, Writer};
-use crate::open::files::{self, BACKUP_LOCK, BACKUPS, COMPANIONS, DAMAGED, DATABASE, beside};
+use crate::open::files::{self, BACKUPS, COMPANIONS, DAMAGED, DATABASE, beside};
 use crate::open::lock::{self, Exclusive, ProfileLock};
 use crate::open::peek::{APPLICATION, key_for};
 use crate::open::{backup, migrate};
@@ -51,9 +51,7 @@ impl DatabaseFiles {
     /// The folder can't be read.
     #[boxed::boxed]
     pub async fn of(dir: &Path) -> Result<Self, OpenError> {
-        let lock = ProfileLock::named(dir, BACKUP_LOCK)?;
-        let waited = tokio::task::spawn_blocking(move || lock.wait_alone().map(|()| lock)).await;
-        let _no_backup = waited.unwrap_or(Err(OpenError::InUse))?;
+        let _no_backup = backup::wait_for_lock(dir).await?;
         let (main, before_move) = (dir.join(DATABASE), dir.join(Self::BEFORE_MOVE));
         for partial in [&main, &before_move].into_iter().flat_map(|path| Self::with_journals(&Self::partial_copy(path)))
         {
