@@ -175,7 +175,7 @@ fn blend(pixel: &mut [u8; 4], [red, green, blue, alpha]: [u8; 4]) {
     *pixel = [mixed(r, red), mixed(g, green), mixed(b, blue), 255];
 }
 
-fn push_rounded(path: &mut PathBuilder, area: Area, radius: f32) {
+pub fn push_rounded(path: &mut PathBuilder, area: Area, radius: f32) {
     let (left, top, right, bottom) = (area.x, area.y, area.right(), area.bottom());
     let radius = radius.min(area.width / 2.0).min(area.height / 2.0);
     let near = radius * CORNER;

@@ -14,6 +14,19 @@ const APPLE_DROP: f32 = 0.128;
 
 /// `at` is the start of the baseline. `size` is in pixels.
 pub fn draw(canvas: &mut Canvas, fonts: &Fonts, run: &Run, at: (f32, f32), size: f32, color: Rgb) {
+    draw_turned(canvas, fonts, run, (at, Transform::identity()), size, color);
+}
+
+/// As [`draw`], with a rotation beside the start. An emoji's bitmap moves along, and stays upright.
+pub fn draw_turned(
+    canvas: &mut Canvas,
+    fonts: &Fonts,
+    run: &Run,
+    place: ((f32, f32), Transform),
+    size: f32,
+    color: Rgb,
+) {
+    let (at, turn) = place;
     let needs_weight = fonts.lacks_bold(run.font);
     fonts.with_face(run.font, |face| {
         let scale = size / face.units_per_em() as f32;
@@ -21,20 +34,20 @@ pub fn draw(canvas: &mut Canvas, fonts: &Fonts, run: &Run, at: (f32, f32), size:
         for glyph in &run.glyphs {
             let id = GlyphId(u16::try_from(glyph.id).unwrap_or(0));
             let origin = (x + glyph.x_offset * size, baseline - glyph.y_offset * size);
-            let transform = Transform::from_row(scale, 0.0, 0.0, -scale, origin.0, origin.1);
+            let transform = Transform::from_row(scale, 0.0, 0.0, -scale, origin.0, origin.1).post_concat(turn);
             x += glyph.x_advance * size;
             if glyph.id == 0 {
                 // not every font has a box for missing characters
                 let gap = Rect::from_ltrb(origin.0 + size * 0.1, baseline - size * 0.7, x - size * 0.1, baseline);
                 if let Some(gap) = gap {
-                    canvas.stroke(&PathBuilder::from_rect(gap), color, size * 0.05, Transform::identity());
+                    canvas.stroke(&PathBuilder::from_rect(gap), color, size * 0.05, turn);
                 }
                 continue;
             }
             let is_colored = if face.is_color_glyph(id) {
                 color_glyphs::draw(canvas, face, id, transform, color).is_some()
             } else {
-                bitmap(canvas, face, id, origin, size).is_some()
+                bitmap(canvas, face, id, (transform.tx, transform.ty), size).is_some()
             };
             if let Some(path) = outline(face, id, transform).filter(|_| !is_colored) {
                 canvas.fill(&path, color, Transform::identity());

@@ -11,6 +11,7 @@ mod content;
 mod decoration;
 mod glyphs;
 mod logo;
+pub mod looks;
 mod page;
 mod paint;
 mod picture;

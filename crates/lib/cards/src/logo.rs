@@ -60,7 +60,7 @@ impl Logo {
     }
 
     /// The share of it that can't be made out on this colour.
-    fn loss(&self, background: Rgb) -> f32 {
+    pub fn loss(&self, background: Rgb) -> f32 {
         let is_pale = contrast(background, WHITE) < 1.28;
         // dark on dark is harder to read than its ratio says
         let is_dark = |color: Rgb| contrast(color, WHITE) >= 4.5;
@@ -152,7 +152,7 @@ fn rows(image: &DynamicImage) -> impl Iterator<Item = std::slice::ChunksExact<'_
 }
 
 /// The colour of most of its border, if all of that is opaque.
-fn ground_color(picture: &Picture) -> Option<Rgb> {
+pub fn ground_color(picture: &Picture) -> Option<Rgb> {
     let image = picture.image();
     let sides = rows(image).flat_map(|mut row| [row.next(), row.next_back()]).flatten();
     let mut border: Vec<&[u8]> = rows(image).take(1).chain(rows(image).last()).flatten().chain(sides).collect();

@@ -6,9 +6,11 @@ use std::sync::{Arc, OnceLock};
 use image::codecs::png::{CompressionType, FilterType, PngEncoder};
 use image::{DynamicImage, ExtendedColorType, ImageEncoder, ImageReader, Limits, RgbImage, RgbaImage};
 use jpeg_encoder::{ColorType, SamplingFactor};
+use subject::Subject;
 
-use crate::logo::Logo;
-use crate::{Error, Size};
+use crate::color::WHITE;
+use crate::logo::{Logo, ground_color};
+use crate::{Error, Rgb, Size};
 
 const SIDE_MAX: u32 = 12_000;
 const DECODE_MAX: u64 = 256 * 1024 * 1024;
@@ -23,6 +25,7 @@ struct Pixels {
     /// RGB or RGBA, with eight bits each.
     image: DynamicImage,
     logo: OnceLock<Option<Logo>>,
+    subject: OnceLock<(Subject, Option<Rgb>)>,
 }
 
 impl std::fmt::Debug for Picture {
@@ -51,7 +54,7 @@ impl Picture {
     }
 
     pub(crate) fn new(image: DynamicImage) -> Self {
-        Self(Arc::new(Pixels { image, logo: OnceLock::new() }))
+        Self(Arc::new(Pixels { image, logo: OnceLock::new(), subject: OnceLock::new() }))
     }
 
     /// Its width by its height.
@@ -70,6 +73,32 @@ impl Picture {
     /// `None` if nothing of it is visible.
     pub(crate) fn as_logo(&self) -> Option<&Logo> {
         self.0.logo.get_or_init(|| Logo::new(self)).as_ref()
+    }
+
+    /// What it shows, and the plain colour around that if there is one. Transparency counts as white.
+    pub(crate) fn subject(&self) -> &(Subject, Option<Rgb>) {
+        self.0.subject.get_or_init(|| {
+            let Size { width, height } = self.size();
+            let small = self.within(width.min(subject::SIDE), height.min(subject::SIDE)).into_rgba8();
+            let on_white = |x, y| {
+                let [red, green, blue, alpha] = small.get_pixel(x, y).0;
+                image::Rgb(crate::color::mix(WHITE, [red, green, blue], f32::from(alpha) / 255.0))
+            };
+            let small = RgbImage::from_fn(small.width(), small.height(), on_white);
+            let subject = Subject::find(&small, small.width(), small.height());
+            (subject, ground_color(&Self::new(small.into())))
+        })
+    }
+
+    /// The part between these shares of its width and height (left, top, right and bottom), at this size.
+    pub(crate) fn part(&self, [left, top, right, bottom]: [f32; 4], width: u32, height: u32) -> Option<DynamicImage> {
+        let span = |from: f32, to: f32, length: u32| {
+            let start = ((from * length as f32).round() as u32).min(length - 1);
+            (start, ((to * length as f32).round() as u32).clamp(start + 1, length) - start)
+        };
+        let (x, across) = span(left, right, self.0.image.width());
+        let (y, down) = span(top, bottom, self.0.image.height());
+        Some(resizer::resized(self.crop(x, y, across, down)?, width, height))
     }
 
     /// Scaled and cropped to fill this size, with the focus as near to the middle as it can be.

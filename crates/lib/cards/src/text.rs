@@ -11,9 +11,9 @@ use crate::scene::{Block, Kind, Text};
 use crate::template::FontRole;
 use crate::{Card, Finding, Font, Rgb, Typeface};
 
-pub const SANS: &[u8] = include_bytes!("../fonts/InterDisplay-Bold.ttf");
-const SERIF: &[u8] = include_bytes!("../fonts/DMSerifDisplay-Regular.ttf");
-const SERIF_FAMILY: &str = "DM Serif Display";
+pub static SANS: &[u8] = include_bytes!("../fonts/InterDisplay-Bold.ttf");
+pub static SERIF: &[u8] = include_bytes!("../fonts/DMSerifDisplay-Regular.ttf");
+pub const SERIF_FAMILY: &str = "DM Serif Display";
 
 /// The height of capitals and the room for descenders, in em. Text is placed by these, so that gaps look as large as they are.
 pub const CAP_HEIGHT: f32 = 0.74;
@@ -92,17 +92,7 @@ impl Typesetter {
 
     /// One for each script.
     pub fn missing(&self) -> Vec<Missing> {
-        let mut all = self.headline.0.missing_by_script();
-        for mut missing in self.text.0.missing_by_script() {
-            match all.iter_mut().find(|known| known.font == missing.font) {
-                Some(known) => {
-                    missing.characters.retain(|c| !known.characters.contains(c));
-                    known.characters.push_str(&missing.characters);
-                }
-                None => all.push(missing),
-            }
-        }
-        all
+        missing_in_both(&self.headline.0, &self.text.0)
     }
 
     pub fn is_right_to_left(&self) -> bool {
@@ -174,6 +164,21 @@ impl Typesetter {
         };
         Block::of(if is_cut { width } else { widest }, height, Kind::Text(text))
     }
+}
+
+/// What the headline's fonts lack and what the text's fonts lack, once for each script.
+pub fn missing_in_both(headline: &Fonts, text: &Fonts) -> Vec<Missing> {
+    let mut all = headline.missing_by_script();
+    for mut missing in text.missing_by_script() {
+        match all.iter_mut().find(|known| known.font == missing.font) {
+            Some(known) => {
+                missing.characters.retain(|c| !known.characters.contains(c));
+                known.characters.push_str(&missing.characters);
+            }
+            None => all.push(missing),
+        }
+    }
+    all
 }
 
 /// Emoji, Vietnamese letters and capitals with accents would touch the line above in a tight headline.

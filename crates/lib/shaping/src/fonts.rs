@@ -65,6 +65,7 @@ pub struct Fonts {
     preferred: Vec<FontId>,
     /// The language whose forms Chinese characters take.
     han: Han,
+    pub(crate) wants_serif: bool,
     picked: HashMap<(FontId, String), FontId>,
     failed_searches: usize,
     missing: BTreeSet<String>,
@@ -91,6 +92,7 @@ impl Fonts {
             fonts: Vec::new(),
             preferred: Vec::new(),
             han: Han::Chinese,
+            wants_serif: false,
             picked: HashMap::new(),
             failed_searches: 0,
             missing: BTreeSet::new(),
@@ -289,7 +291,7 @@ impl Fonts {
         Some(self.fonts.iter().position(is_same).unwrap_or_else(|| self.add(found)))
     }
 
-    /// The system font that suits the grapheme best: an emoji font for emoji, else a sans-serif made for its script.
+    /// The system font that suits the grapheme best: an emoji font for emoji, else one made for its script.
     fn search(&self, grapheme: &str, weight: u16) -> Option<Font> {
         let (script, _) = self.script_and_font(grapheme);
         let names: &[&str] = match script.as_str() {
@@ -300,13 +302,23 @@ impl Fonts {
             "Emoji" => &["Color Emoji", "Segoe UI Emoji"],
             script => &[script],
         };
+        let serif_names: &[&str] = match script.as_str() {
+            "Japanese" => &["Mincho"],
+            "Korean" => &["Myungjo", "Batang"],
+            "Chinese" => &["Songti SC", "SimSun"],
+            "Arabic" => &["Naskh"],
+            _ => &[],
+        };
         system::find(|system| {
             // LastResort has a placeholder for every character
             let mut faces: Vec<_> = system.faces().filter(|face| !is_named(face, "LastResort")).collect();
             faces.sort_by_cached_key(|face| {
-                let is_made_for_it = names.iter().any(|name| is_named(face, name));
+                let is_serif = serif_names.iter().chain(&["Serif"]).any(|name| is_named(face, name));
+                let is_wanted_serif = self.wants_serif && is_serif;
+                let is_made_for_it = names.iter().any(|name| is_named(face, name))
+                    || (is_wanted_serif && serif_names.iter().any(|name| is_named(face, name)));
                 let kind = (is_named(face, "Emoji") != (script == "Emoji"), !is_made_for_it, face.monospaced);
-                (kind, unusual(face, weight), !is_named(face, "Sans"), face.post_script_name.clone())
+                (kind, !is_wanted_serif, unusual(face, weight), !is_named(face, "Sans"), face.post_script_name.clone())
             });
             faces.into_iter().find_map(|info| {
                 let source = Source::Installed(Arc::clone(system), info.id);

@@ -3,6 +3,7 @@
 mod area;
 mod breaks;
 mod fonts;
+pub mod looks;
 mod numbers;
 mod paragraph;
 mod system;

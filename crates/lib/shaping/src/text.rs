@@ -2,7 +2,8 @@
 
 use std::ops::Range;
 
-use rustybuzz::{Direction, UnicodeBuffer};
+use rustybuzz::ttf_parser::Tag;
+use rustybuzz::{Direction, Feature, UnicodeBuffer};
 use unicode_bidi::{Level, ParagraphBidiInfo};
 use unicode_segmentation::UnicodeSegmentation;
 
@@ -128,7 +129,10 @@ fn shape(fonts: &Fonts, font: FontId, text: &str, range: Range<usize>, is_rtl: b
     let mut buffer = UnicodeBuffer::new();
     buffer.push_str(text);
     buffer.set_direction(if is_rtl { Direction::RightToLeft } else { Direction::LeftToRight });
-    let (shaped, em) = fonts.with_face(font, |face| (rustybuzz::shape(face, &[], buffer), face.units_per_em()))?;
+    // some of the bundled serifs have old-style figures, in which a price looks like small letters
+    let lining = fonts.is_bundled(font).then(|| Feature::new(Tag::from_bytes(b"lnum"), 1, ..));
+    let shape = |face: &rustybuzz::Face<'_>| (rustybuzz::shape(face, lining.as_slice(), buffer), face.units_per_em());
+    let (shaped, em) = fonts.with_face(font, shape)?;
     let mut clusters: Vec<usize> = shaped.glyph_infos().iter().map(|info| info.cluster as usize).collect();
     clusters.sort_unstable();
     let glyphs = shaped.glyph_infos().iter().zip(shaped.glyph_positions()).map(|(info, position)| {

@@ -1,0 +1,68 @@
+//! Draws cards in the five looks, for a look at their design: `cargo run -p cards --example looks -- CASES.json OUT_FOLDER`.
+//!
+//! `CASES.json` is a list of cases, as in `examples/looks.json`. Each card's time is printed with its findings.
+
+use std::error::Error;
+use std::fs;
+use std::time::Instant;
+
+use cards::looks::{Card, Design, Look, Photo};
+use cards::{Brand, Fields, Font, Picture, Size, Slide};
+use serde::Deserialize;
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Case {
+    /// All five if empty.
+    look: String,
+    name: String,
+    colors: Vec<cards::Rgb>,
+    font: String,
+    logo: Option<String>,
+    photo: Option<String>,
+    template: String,
+    fields: Fields,
+    slide: Option<Slide>,
+    stress: String,
+    variation: u16,
+    /// 4:5 if empty.
+    sizes: Vec<Size>,
+}
+
+fn main() -> Result<(), Box<dyn Error>> {
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    let [cases, folder] = arguments.as_slice() else { return Err("usage: looks CASES.json OUT_FOLDER".into()) };
+    let cases: Vec<Case> = serde_json::from_slice(&fs::read(cases)?)?;
+    let picture = |path: &String| Ok::<_, Box<dyn Error>>(Picture::decode(&fs::read(path)?)?);
+    fs::create_dir_all(folder)?;
+    for (index, case) in cases.into_iter().enumerate() {
+        let logo = case.logo.as_ref().map(picture).transpose()?;
+        let photo = case.photo.as_ref().map(picture).transpose()?.map(|picture| Photo { picture, full_size: None });
+        let brand = &Brand { name: case.name, logo, colors: case.colors, font: Font::Family(case.font) };
+        let design = &Design { stress: case.stress, variation: case.variation, ..Design::default() };
+        let template = cards::template(&case.template).ok_or("there is no such template")?;
+        let is_wanted = |look: &Look| case.look.is_empty() || format!("{look:?}").eq_ignore_ascii_case(&case.look);
+        for look in Look::ALL.into_iter().filter(is_wanted) {
+            for &size in if case.sizes.is_empty() { &[Size::PORTRAIT][..] } else { &case.sizes } {
+                let card = Card {
+                    look,
+                    design,
+                    template,
+                    fields: &case.fields,
+                    photo: photo.as_ref(),
+                    brand,
+                    headline_font: None,
+                    size,
+                    slide: case.slide,
+                };
+                let start = Instant::now();
+                let drawn = cards::looks::draw(&card)?;
+                let jpeg = drawn.rendered.jpeg()?;
+                let path = format!("{folder}/{index:03}-{look:?}-{}x{}.jpg", size.width, size.height);
+                println!("{path} {} ms {:?} {:?}", start.elapsed().as_millis(), drawn.rendered.findings, drawn.photo);
+                fs::write(&path, jpeg)?;
+            }
+        }
+    }
+    Ok(())
+}

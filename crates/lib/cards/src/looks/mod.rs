@@ -1,0 +1,88 @@
+//! Draws a card in one of five looks. This module isn't part of the offered API.
+//!
+//! A *look* has its own type, palette and compositions, and a *design* is what one card makes of it. `plan` divides the card between
+//! the photo and the words, `column` and `headline` set the words, and each look's file draws the rest on a `sheet`.
+
+mod api;
+mod block;
+mod classic;
+mod clean;
+mod column;
+mod crop;
+mod editorial;
+mod faces;
+mod headline;
+mod oklch;
+mod palette;
+mod plan;
+mod poster;
+mod shapes;
+mod sheet;
+mod signature;
+mod soft;
+mod stress;
+mod style;
+mod words;
+
+pub use self::api::{Card, Design, Drawn, Framing, Layout, Look, Photo, PhotoPlace};
+use self::crop::{Source, part};
+use self::faces::Typesetter;
+use self::sheet::Sheet;
+use self::words::Words;
+use crate::content::Content;
+use crate::{Error, Finding, Rendered, Variation};
+
+/// Draws a card, even if required fields are empty. Blocks.
+///
+/// # Errors
+/// The size is out of range.
+pub fn draw(card: &Card<'_>) -> Result<Drawn, Error> {
+    if !card.size.is_allowed() {
+        return Err(Error::Size);
+    }
+    let style = style::of(card.look);
+    let unvaried = Variation::default();
+    let content = Content::new(card.template, &unvaried, card.fields);
+    let mut findings = Vec::new();
+    let setter = Typesetter::new(card, style.faces(), &content.all_text(), &mut findings);
+    let mut setter = setter.ok_or_else(|| Error::Encode("a bundled font is damaged".to_owned()))?;
+    let words = Words::new(card, content, &mut setter, style.headlines());
+    let mut sheet = Sheet::new(card, style, &words, setter).ok_or(Error::Size)?;
+
+    let variation = card.design.variation.wrapping_add(1);
+    let mut next = Design { layout: None, variation, stress: card.design.stress.clone(), framing: None };
+    let mut photo = None;
+    if let Some(source) = card.photo.map(Source::new) {
+        let (plan, next_layout) = plan::choose(&mut sheet, &source, card.design);
+        style.with_photo(&mut sheet, &plan);
+        next.layout = Some(next_layout);
+        photo = Some(PhotoPlace {
+            layout: plan.layout,
+            frame: part(sheet.area, plan.frame),
+            shown: part(plan.image, plan.frame),
+            clear: part(plan.image, plan.clear),
+            zoom: (plan.image.width / source.width / source.filling(plan.frame)).max(1.0),
+        });
+    } else {
+        style.plain(&mut sheet);
+    }
+
+    for field in sheet.cut.iter().copied().chain(words.shortened()) {
+        let finding = Finding::TextCut { field: field.to_owned() };
+        if !findings.contains(&finding) {
+            findings.push(finding);
+        }
+    }
+    for shaping::Missing { script, characters, font } in sheet.setter.missing() {
+        findings.push(Finding::MissingGlyphs { script, characters, font });
+    }
+    let rendered = Rendered {
+        size: card.size,
+        rgb: sheet.canvas.into_rgb(),
+        findings,
+        words: crate::words(card.template, &unvaried, card.fields),
+        texts: sheet.texts,
+        has_photo: photo.is_some(),
+    };
+    Ok(Drawn { rendered, photo, next })
+}

@@ -1,0 +1,273 @@
+//! Soft: pebbles, hills and leaves, and no straight edge.
+
+use tiny_skia::Transform;
+
+use super::api::Layout;
+use super::block::{Block, Pen};
+use super::faces::{Face, Faces, Role, Typesetter};
+use super::oklch::{Oklch, legible, oklch};
+use super::palette::{Palette, Seeds, Tone};
+use super::plan::{Plan, Side};
+use super::shapes::{
+    Point, Shape, around, between, centre, circle, corners, joined, leaf, line, moved, pebble, polygon, rounded, turned,
+};
+use super::sheet::Sheet;
+use super::style::{Headlines, Padding, Row, Stress, Style};
+use crate::color::mix;
+use crate::scene::Area;
+use crate::{Brand, Rgb};
+
+const MARGIN: f32 = 96.0;
+
+static HEAVY: &[u8] = include_bytes!("../../fonts/Nunito-ExtraBold.ttf");
+static FACES: Faces = Faces {
+    headline: Face::new(include_bytes!("../../fonts/Fraunces-Medium.ttf"), 500, -0.028),
+    stress: Face::new(include_bytes!("../../fonts/Fraunces-MediumItalic.ttf"), 500, -0.018),
+    body: Face::new(include_bytes!("../../fonts/Nunito-SemiBold.ttf"), 500, 0.0),
+    strong: Face::new(HEAVY, 800, 0.0),
+    label: Face::new(HEAVY, 800, 0.03),
+    has_serif_headlines: true,
+    has_serif_text: false,
+    text_scale: 1.0,
+};
+
+pub struct Soft;
+
+impl Style for Soft {
+    fn faces(&self) -> &'static Faces {
+        &FACES
+    }
+
+    fn headlines(&self) -> Headlines {
+        Headlines {
+            is_centred: true,
+            ascent: 0.8,
+            descent: 0.27,
+            size_max: 160.0,
+            size_by_photo: 102.0,
+            stress: Stress::Italic(1.25),
+        }
+    }
+
+    fn palette(&self, brand: &Brand) -> Palette {
+        let Seeds { main, second } = Seeds::of(brand, [74, 69, 65], [94, 128, 104]).darker_first();
+        let apricot = Oklch { lightness: 0.8, chroma: 0.09, hue: 62.0 };
+        let warm = second.filter(|second| second.hue_distance(main) > 40.0).unwrap_or(apricot);
+        let chroma = main.chroma.min(0.09);
+        let deep =
+            oklch(0.36, if main.is_sunny() { 0.04 } else { chroma }, if main.is_sunny() { 55.0 } else { main.hue });
+        let own = oklch(0.72, (main.chroma * 0.9).min(0.12), main.hue);
+        let mist = oklch(0.905, chroma * 0.55, main.hue);
+        let cream = oklch(0.97, 0.016, 82.0);
+        let honey = oklch(0.82, warm.chroma.min(0.11), warm.hue);
+        let sand = oklch(0.915, 0.042, warm.hue);
+        let accent = if main.is_grey() || main.is_sunny() {
+            oklch(0.58, 0.12, 45.0)
+        } else {
+            oklch(0.55, main.chroma.clamp(0.07, 0.15), main.hue)
+        };
+        let light = |ground, soft| {
+            Tone { ground, soft, ink: deep, stress: accent, patch: deep, on_patch: cream, art: [honey, own, deep] }
+                .legible()
+        };
+        let soft = mix(deep, own, 0.16);
+        let dark = Tone {
+            ground: deep,
+            soft,
+            ink: cream,
+            stress: honey,
+            patch: honey,
+            on_patch: deep,
+            art: [honey, own, mist],
+        }
+        .legible();
+        let paper = light(cream, mix(cream, mist, 0.6));
+        Palette {
+            dark,
+            paper,
+            turns: [light(mist, mix(mist, cream, 0.7)), dark, light(sand, mix(sand, cream, 0.7)), paper],
+        }
+    }
+
+    fn padding(&self, layout: Layout) -> Padding {
+        match layout {
+            Layout::Full => Padding { sides: MARGIN + 44.0, near: 64.0, far: 104.0 },
+            Layout::Split => Padding { sides: MARGIN - 12.0, near: 48.0, far: 140.0 },
+            Layout::Inset => Padding { sides: MARGIN - 12.0, near: 56.0, far: 140.0 },
+        }
+    }
+
+    fn seam(&self) -> f32 {
+        44.0
+    }
+
+    fn chip(&self, area: Area) -> Shape {
+        rounded(area, 48.0)
+    }
+
+    fn row(&self, setter: &mut Typesetter, row: Area, (place, marker): (Area, &str), tone: Tone) -> Row {
+        let is_light = Oklch::of(tone.ground).lightness > 0.6;
+        let ground = if is_light { [255; 3] } else { tone.ink };
+        let ink = if is_light { tone.ink } else { tone.ground };
+        let [honey, ..] = tone.art;
+        let mut behind = Block::default();
+        behind.fill(rounded(row, place.width / 2.0), ground);
+        let dot = around(centre(place), place.width * 0.62, place.width * 0.6);
+        behind.fill(pebble(dot, 2.2, 0.04, row.y as u16), honey);
+        behind.centred(
+            setter,
+            marker,
+            Pen::new(Role::Strong, 200.0, legible(ink, honey, 4.6)),
+            dot.inset(dot.width * 0.28),
+        );
+        Row { behind, ink }
+    }
+
+    fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb) {
+        let stone = around(centre(area), (area.height * 1.25).min(area.width) * 0.92, area.height * 0.88);
+        let [honey, own, _] = tone.art;
+        if area.width > stone.width * 1.35 {
+            let (x, _) = centre(stone);
+            let length = (area.width * 0.44).min(stone.height * 1.05);
+            sheet.fill(sprig((x - stone.width * 0.22, stone.bottom() - 20.0), length, -54.0), own);
+            sheet.fill(sprig((x + stone.width * 0.22, stone.bottom() - 20.0), length, 54.0), honey);
+        }
+        sheet.fill(pebble(stone, 2.3, 0.035, 3), tone.patch);
+        (around(centre(stone), stone.width * 0.72, stone.height * 0.48), tone.on_patch)
+    }
+
+    fn plain(&self, sheet: &mut Sheet<'_>) {
+        let safe = sheet.safe;
+        let card = sheet.area;
+        let tone = sheet.tone;
+        let [honey, own, deep] = tone.art;
+        let is_crowded = sheet.need(safe.width - 2.0 * MARGIN, 90.0).is_none_or(|need| need > safe.height * 0.42);
+        let top = between(MARGIN, safe.y + 52.0, safe.width - MARGIN, safe.y + 156.0);
+        if is_crowded || sheet.words.emblem().is_some() {
+            let y = safe.bottom() - 56.0;
+            sheet.fill(hill(card, safe.y + safe.height * 0.55, 40.0, 3.4), tone.soft);
+            sheet.fill(hill(card, y - 10.0, 20.0, 2.6), honey);
+            sheet.fill(hill(card, y + 10.0, 16.0, 0.5), own);
+            sheet.footer(top, tone);
+            sheet.write_alone(between(MARGIN, top.bottom() + 20.0, safe.width - MARGIN, y - 64.0), sheet.manner(tone));
+        } else if sheet.composition(2) == 0 {
+            let rise = safe.height * 0.2;
+            let y = safe.bottom() - rise;
+            sheet.fill(circle((card.width * 0.66, y + rise * 0.1), rise * 0.5), honey);
+            sheet.fill(hill(card, y + rise * 0.2, rise * 0.18, 3.3), own);
+            sheet.fill(hill(card, y + rise * 0.5, rise * 0.2, 0.6), mix(own, deep, 0.5));
+            sheet.fill(hill(card, y + rise * 0.82, rise * 0.14, 3.9), deep);
+            sheet.footer(top, tone);
+            sheet.write_alone(
+                between(MARGIN, top.bottom() + 24.0, safe.width - MARGIN, y - rise * 0.55),
+                sheet.manner(tone),
+            );
+        } else {
+            let length = safe.height.min(safe.width) * 0.32;
+            sheet.fill(pebble(safe.inset(44.0), 3.2, 0.02, 5), tone.soft);
+            sheet.fill(sprig((-10.0, safe.bottom() + 20.0), length, 16.0), own);
+            sheet.fill(sprig((20.0, safe.bottom() + 30.0), length * 0.8, 62.0), honey);
+            sheet.fill(sprig((card.width + 10.0, safe.y - 30.0), length, 214.0), own);
+            let side = if sheet.is_wide() { 240.0 } else { MARGIN + 60.0 };
+            sheet.write_alone(
+                between(side, safe.y + length * 0.72, safe.width - side, safe.bottom() - length * 0.9),
+                sheet.manner(tone),
+            );
+            sheet.footer(between(280.0, safe.bottom() - 220.0, safe.width - 280.0, safe.bottom() - 124.0), tone);
+        }
+    }
+
+    fn with_photo(&self, sheet: &mut Sheet<'_>, plan: &Plan<'_>) {
+        let tone = sheet.tone;
+        let [honey, own, _] = tone.art;
+        let (words, strip) = plan.divided(self.padding(plan.layout));
+        match plan.layout {
+            Layout::Full => {
+                sheet.photo(plan, 0.0);
+                let stone = around(centre(words), words.width + 190.0, words.height + 112.0);
+                sheet.fill(pebble(moved(stone, 12.0, 12.0), 4.2, 0.014, 2), honey);
+                sheet.fill(pebble(stone, 4.2, 0.014, 5), tone.ground);
+                sheet.write(words, sheet.manner(tone));
+                return sheet.swipe((stone.right() - 40.0, stone.bottom() - 20.0), tone);
+            }
+            Layout::Split => {
+                sheet.photo(plan, 0.0);
+                sheet.fill(wave(plan, -26.0, 18.0, 0.4), honey);
+                sheet.fill(wave(plan, -14.0, 12.0, 1.3), tone.ground);
+            }
+            Layout::Inset => {
+                let frame = plan.frame;
+                let squareness = squareness(plan);
+                sheet.fill(
+                    turned(pebble(moved(frame.inset(-12.0), 16.0, 10.0), squareness, 0.02, 2), 3.0, centre(frame)),
+                    honey,
+                );
+                if frame.x > 150.0 && plan.side == Side::Bottom {
+                    let length = (frame.height * 0.6).min(frame.x * 1.9);
+                    sheet.fill(sprig((frame.x + 40.0, frame.bottom() - 10.0), length, -26.0), own);
+                    sheet.fill(sprig((frame.right() - 30.0, frame.bottom() - 10.0), length * 0.8, 30.0), own);
+                }
+                sheet.photo_within(plan, pebble(frame, squareness, 0.0, 0));
+            }
+        }
+        sheet.write(words, sheet.manner(tone));
+        sheet.footer(around(centre(strip), strip.width, 80.0), tone);
+    }
+}
+
+/// The roundest pebble that leaves the subject's corners in view, give or take a little.
+fn squareness(plan: &Plan<'_>) -> f32 {
+    let (x, y) = centre(plan.frame);
+    let subject = plan.subject();
+    let subject = around(centre(subject), subject.width * 0.9, subject.height * 0.9);
+    let holds = |power: &f32| {
+        let share = |offset: f32, length: f32| (2.0 * offset / length).abs().powf(*power);
+        corners(subject)
+            .into_iter()
+            .all(|(left, top)| share(left - x, plan.frame.width) + share(top - y, plan.frame.height) <= 1.0)
+    };
+    [3.2, 4.5, 6.5].into_iter().find(holds).unwrap_or(9.0)
+}
+
+fn crest(length: f32, y: f32, height: f32, phase: f32) -> impl Iterator<Item = Point> {
+    (0..=54_u8).map(move |step| (length * f32::from(step) / 54.0, y + height * (f32::from(step) / 9.5 + phase).sin()))
+}
+
+/// From a wavy line down to the card's bottom.
+fn hill(card: Area, y: f32, height: f32, phase: f32) -> Shape {
+    polygon(crest(card.width, y, height, phase).chain([(card.width, card.height), (0.0, card.height)]))
+}
+
+/// A band along the photo's edge. `depth` is where its wavy side lies, counted from that edge towards the words.
+fn wave(plan: &Plan<'_>, depth: f32, height: f32, phase: f32) -> Shape {
+    let (x, y) = plan.seam();
+    let length = if plan.side.is_beside() { plan.frame.height } else { plan.frame.width };
+    let band = polygon(crest(length, depth, height, phase).chain([(length, 4.0), (0.0, 4.0)]));
+    band?.transform(match plan.side {
+        Side::Bottom => Transform::from_translate(0.0, y),
+        Side::Top => Transform::from_row(1.0, 0.0, 0.0, -1.0, 0.0, y),
+        Side::Right => Transform::from_row(0.0, 1.0, 1.0, 0.0, x, 0.0),
+        Side::Left => Transform::from_row(0.0, 1.0, -1.0, 0.0, x, 0.0),
+    })
+}
+
+/// A twig with leaves that grows from `root`, and leans from upright by so many degrees.
+fn sprig(root: Point, length: f32, lean: f32) -> Shape {
+    let bend = if lean < 0.0 { -1.0 } else { 1.0 };
+    let along = |share: f32| (root.0 + bend * length * 0.2 * share * share, root.1 - length * share * 0.82);
+    let stem = line((0..=22_u8).map(|step| along(f32::from(step) * 0.04)));
+    let stem =
+        stem.and_then(|stem| stem.stroke(&tiny_skia::Stroke { width: length / 95.0, ..Default::default() }, 1.0));
+    let leaves = (0..10_u8).map(|index| {
+        let share = 0.16 + f32::from(index) * 0.078;
+        let spread = if index == 9 {
+            0.0
+        } else if index % 2 == 1 {
+            48.0
+        } else {
+            -48.0
+        };
+        leaf(along(share), bend * share * 24.0 + spread - 90.0, length * (0.27 - f32::from(index) * 0.008), 0.42)
+    });
+    turned(joined(leaves.chain([stem])), lean, root)
+}

@@ -1,0 +1,63 @@
+//! Which words of a headline are stressed.
+
+use std::ops::Range;
+
+use shaping::Paragraph;
+
+use super::faces::capitals;
+
+/// A word of at most this many letters is likely to be an article or a preposition, in any language with spaces.
+const SMALL_WORD: usize = 3;
+/// A closing clause of at most this many words is stressed whole.
+const CLAUSE_MAX: usize = 3;
+/// Two words with at most this many letters are stressed together.
+const PAIR_MAX: usize = 11;
+
+fn letters(word: &str) -> usize {
+    word.chars().filter(|letter| letter.is_alphanumeric()).count()
+}
+
+pub fn is_small(word: &str) -> bool {
+    let has_case = word.chars().all(|letter| letter.is_lowercase() || letter.is_uppercase() || letter == '&');
+    has_case && letters(word) <= SMALL_WORD
+}
+
+pub fn ends_clause(word: &str) -> bool {
+    word.ends_with([',', '.', '?', '!', ':', ';', '–', '—', '、', '。', '！', '？', '،', '؟'])
+}
+
+/// The bytes of the stressed words, from one place where a line may end to another. `wanted` is the writer's choice.
+pub fn stressed(paragraph: &Paragraph, wanted: &str) -> Range<usize> {
+    let ends = paragraph.word_ends();
+    let starts = std::iter::once(0).chain(ends.iter().copied());
+    let ranges: Vec<Range<usize>> = starts.zip(ends).map(|(start, end)| start..*end).collect();
+    let words: Vec<&str> = ranges.iter().map(|range| paragraph.text(range.clone())).collect();
+    let chosen = named(&words, wanted).or_else(|| by_place(&words)).filter(|chosen| chosen.len() < words.len());
+    let bytes =
+        |chosen: Range<usize>| Some(ranges.get(chosen.start)?.start..ranges.get(chosen.end.checked_sub(1)?)?.end);
+    chosen.and_then(bytes).unwrap_or(0..0)
+}
+
+/// The last run of words that holds the wanted letters.
+fn named(words: &[&str], wanted: &str) -> Option<Range<usize>> {
+    let bare = |text: &str| capitals(text).replace('İ', "I").replace(|letter: char| !letter.is_alphanumeric(), "");
+    let wanted = Some(bare(wanted)).filter(|wanted| !wanted.is_empty())?;
+    let words: Vec<String> = words.iter().map(|word| bare(word)).collect();
+    let runs =
+        || (1..=words.len()).flat_map(|count| (0..=words.len() - count).rev().map(move |start| start..start + count));
+    let text = |run: &Range<usize>| words.get(run.clone()).unwrap_or_default().concat();
+    runs().find(|run| text(run) == wanted).or_else(|| runs().find(|run| text(run).contains(&wanted)))
+}
+
+/// A short closing clause, or else the last word or two.
+fn by_place(words: &[&str]) -> Option<Range<usize>> {
+    let last = words.iter().rposition(|word| letters(word) > 0)?;
+    let clause = words.iter().take(last).rposition(|word| ends_clause(word)).map(|end| end + 1);
+    if let Some(start) = clause.filter(|start| last - start < CLAUSE_MAX) {
+        return Some(start..last + 1);
+    }
+    let word = words.get(last)?;
+    let before = words.get(last.checked_sub(1)?)?;
+    let is_pair = last > 1 && (is_small(word) || (!is_small(before) && letters(before) + letters(word) <= PAIR_MAX));
+    Some(last - usize::from(is_pair)..last + 1)
+}

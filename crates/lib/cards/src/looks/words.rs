@@ -1,0 +1,64 @@
+//! A card's fields, sorted by the part that each plays.
+
+use super::api::Card;
+use super::faces::Typesetter;
+use super::headline::Headline;
+use super::style::Headlines;
+use crate::content::Content;
+
+/// A slide without a headline shows a text of up to this many characters as one.
+const LONE_TEXT_MAX: usize = 140;
+/// A longer price or figure doesn't fit an emblem.
+const EMBLEM_MAX: usize = 12;
+
+pub struct Words<'a> {
+    content: Content<'a>,
+    pub headline: Option<Headline>,
+    /// An inner slide's place among the points.
+    pub step: Option<u32>,
+    pub is_quotation: bool,
+    pub is_question: bool,
+}
+
+impl<'a> Words<'a> {
+    pub fn new(card: &Card<'_>, mut content: Content<'a>, setter: &mut Typesetter, style: Headlines) -> Self {
+        let slide = card.slide.filter(|_| card.template.id == "carousel_middle");
+        let step = slide.map(|slide| take_number(&mut content, slide.count).unwrap_or(slide.number.max(2) - 1));
+        let is_short = |paragraphs: &[String]| paragraphs.concat().chars().count() <= LONE_TEXT_MAX;
+        let lone_text = content.get("text").filter(|text| is_short(&text.paragraphs)).map(|text| ("text", text));
+        let leading = content.get("headline").map(|headline| ("headline", headline)).or(lone_text);
+        let headline =
+            leading.map(|(id, value)| Headline::new(setter, id, &value.paragraphs, &card.design.stress, style));
+        let last = leading.and_then(|(_, value)| value.paragraphs.last());
+        let is_question = last.is_some_and(|last| last.ends_with(['?', '？', '؟']));
+        Self { content, headline, step, is_quotation: card.template.id == "quote", is_question }
+    }
+
+    /// Empty for the field that is set as the headline.
+    pub fn field(&self, id: &str) -> &[String] {
+        let is_headline = self.headline.as_ref().is_some_and(|headline| headline.field() == id);
+        self.content.get(id).filter(|_| !is_headline).map_or(&[], |value| &value.paragraphs)
+    }
+
+    /// The fields that were too long to be measured at all.
+    pub fn shortened(&self) -> impl Iterator<Item = &str> {
+        self.content.0.iter().filter(|value| value.is_cut).map(|value| value.field.id.as_str())
+    }
+
+    /// What can be the picture of a card without a photo, with its field.
+    pub fn emblem(&self) -> Option<(Option<&'static str>, String)> {
+        let of_field = |id| {
+            let text = self.field(id).first().filter(|text| text.chars().count() <= EMBLEM_MAX)?;
+            Some((Some(id), text.clone()))
+        };
+        of_field("price").or_else(|| of_field("figure")).or_else(|| self.step.map(|step| (None, step.to_string())))
+    }
+}
+
+/// Takes "2." off the headline, since the card shows the number itself. A number above `count` is the day of a date.
+fn take_number(content: &mut Content<'_>, count: u32) -> Option<u32> {
+    let headline = content.0.iter_mut().find(|value| value.field.id == "headline")?.paragraphs.first_mut()?;
+    let (number, rest) = crate::points::numbered(headline).filter(|(number, _)| *number <= count)?;
+    *headline = rest.to_owned();
+    Some(number)
+}
