@@ -1,0 +1,107 @@
+//! Finds what a photo shows, so that a crop or a panel doesn't cut or cover it. It uses a few plain cues and no model: faces,
+//! sharp detail, things that stand out from the border, and lettering. See `docs/dev/design/media.md`.
+
+mod faces;
+mod ground;
+mod interest;
+mod keep;
+mod lettering;
+mod photo;
+mod plane;
+mod region;
+
+use self::ground::Colours;
+use self::interest::{Cues, Interest};
+use self::photo::Photo;
+pub use self::region::Region;
+
+/// Callers scale the photo so that its longer side is at most this.
+pub const SIDE: u32 = 256;
+/// The cells of the coarse maps along the photo's longer side.
+const CELLS: usize = 64;
+/// A picture is a graphic if lettering covers this share of it.
+const GRAPHIC_LETTERING: f32 = 0.05;
+/// Lettering that covers less is a watermark or a distant sign, and may go.
+const CAPTION_LETTERING: f32 = 0.02;
+/// How far a window may fall short of what must be kept, for rounding's sake.
+const ROUNDING: f32 = 0.002;
+
+/// What a photo shows, and where.
+#[derive(Debug, Clone)]
+pub struct Subject {
+    /// The photo's width divided by its height.
+    ratio: f32,
+    keep: Region,
+    interest: Interest,
+    has_people: bool,
+    is_cut_out: bool,
+}
+
+impl Subject {
+    /// `rgb` has three bytes for each pixel, row by row. If it doesn't, or the photo is tiny, all of it is kept.
+    pub fn find(rgb: &[u8], width: u32, height: u32) -> Subject {
+        let ratio = width.max(1) as f32 / height.max(1) as f32;
+        let Some(photo) = Photo::read(rgb, width, height) else {
+            return Self {
+                ratio,
+                keep: Region::WHOLE,
+                interest: Interest::even(),
+                has_people: false,
+                is_cut_out: false,
+            };
+        };
+        let cell = photo.width().max(photo.height()).div_ceil(CELLS);
+        let colours = Colours::of(&photo, cell);
+        let faces = faces::find(&photo);
+        let words = lettering::find(&photo);
+        let cues = Cues::of(&photo, cell, colours.enclosed(), &faces, &words);
+        let interest = Interest::of(&cues);
+        let has_people = faces.iter().any(|face| face.score > faces::LIKELY);
+        let is_graphic = cues.lettering.mean() > GRAPHIC_LETTERING;
+        let is_on_plain_ground = colours.has_plain_border(&cues.detail);
+        let keep = if is_graphic {
+            Region::WHOLE
+        } else if is_on_plain_ground {
+            keep::on_plain_ground(&cues).unwrap_or(Region::WHOLE)
+        } else if cues.lettering.mean() > CAPTION_LETTERING {
+            words.into_iter().fold(keep::in_scene(&interest, &faces), Region::joined)
+        } else {
+            keep::in_scene(&interest, &faces)
+        };
+        Self { ratio, keep, interest, has_people, is_cut_out: is_graphic || (is_on_plain_ground && !has_people) }
+    }
+
+    /// What must stay in view and uncovered: all heads with their hair, and the main thing. The whole photo when unsure.
+    pub fn keep(&self) -> Region {
+        self.keep
+    }
+
+    /// Whether a face was found. Faces in profile, or without colour, are often missed: [`keep`](Self::keep) allows for that.
+    pub fn has_people(&self) -> bool {
+        self.has_people
+    }
+
+    /// The share, from 0 to 1, of the photo's interest that lies in the region.
+    pub fn share_in(&self, region: Region) -> f32 {
+        self.interest.share_in(region)
+    }
+
+    /// Whether it is a product on a plain ground or a graphic with lettering, which is best shown whole.
+    pub fn is_cut_out(&self) -> bool {
+        self.is_cut_out
+    }
+
+    /// The largest crop of this width-to-height ratio that holds [`keep`](Self::keep); `None` if none does.
+    pub fn window(&self, ratio: f32) -> Option<Region> {
+        let width = (ratio / self.ratio).min(1.0);
+        let height = (self.ratio / ratio).min(1.0);
+        let holds_keep = width + ROUNDING >= self.keep.width() && height + ROUNDING >= self.keep.height();
+        if !ratio.is_finite() || ratio <= 0.0 || !holds_keep {
+            return None;
+        }
+        let start = |middle: f32, length: f32| (middle - length / 2.0).clamp(0.0, 1.0 - length);
+        let left = start(self.keep.middle_x(), width);
+        let top = start(self.keep.middle_y(), height);
+        Some(Region { left, top, right: left + width, bottom: top + height }.clamped())
+    }
+}

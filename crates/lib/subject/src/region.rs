@@ -1,0 +1,54 @@
+/// A part of the photo, in fractions of its width and height.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Region {
+    pub left: f32,
+    pub top: f32,
+    pub right: f32,
+    pub bottom: f32,
+}
+
+impl Region {
+    pub(crate) const WHOLE: Self = Self { left: 0.0, top: 0.0, right: 1.0, bottom: 1.0 };
+
+    pub(crate) fn width(self) -> f32 {
+        self.right - self.left
+    }
+
+    pub(crate) fn height(self) -> f32 {
+        self.bottom - self.top
+    }
+
+    pub(crate) fn middle_x(self) -> f32 {
+        (self.left + self.right) / 2.0
+    }
+
+    pub(crate) fn middle_y(self) -> f32 {
+        (self.top + self.bottom) / 2.0
+    }
+
+    pub(crate) fn holds(self, x: f32, y: f32) -> bool {
+        (self.left..=self.right).contains(&x) && (self.top..=self.bottom).contains(&y)
+    }
+
+    pub(crate) fn joined(self, other: Self) -> Self {
+        Self {
+            left: self.left.min(other.left),
+            top: self.top.min(other.top),
+            right: self.right.max(other.right),
+            bottom: self.bottom.max(other.bottom),
+        }
+    }
+
+    pub(crate) fn grown(self, by: f32) -> Self {
+        Self { left: self.left - by, top: self.top - by, right: self.right + by, bottom: self.bottom + by }.clamped()
+    }
+
+    pub(crate) fn clamped(self) -> Self {
+        Self {
+            left: self.left.max(0.0),
+            top: self.top.max(0.0),
+            right: self.right.min(1.0),
+            bottom: self.bottom.min(1.0),
+        }
+    }
+}
