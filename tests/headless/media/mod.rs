@@ -6,6 +6,7 @@ mod crops;
 #[cfg(unix)]
 mod ffmpeg_builds;
 pub mod films;
+mod framing;
 mod library;
 pub mod pictures;
 mod subtitle_files;

@@ -17,7 +17,7 @@ use imaging::PREVIEW_SIDE;
 use sha2::{Digest, Sha256};
 
 pub use self::convert::{
-    Taken, animation_ms, decoders, described, fit, for_network, refusal, retouch, take, take_with, thumbnail,
+    Taken, animation_ms, decoders, described, fit, for_network, pad, refusal, retouch, take, take_with, thumbnail,
 };
 
 /// Pixels of the longer side of what a grid shows.

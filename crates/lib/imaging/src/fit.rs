@@ -5,7 +5,7 @@ use std::io::Cursor;
 use image::metadata::Orientation;
 use image::{DynamicImage, ImageDecoder, ImageFormat, ImageReader, Rgb, RgbImage};
 
-use crate::{Error, Format, PREVIEW_SIDE, Problem, Taken, encode, exif, explain, limits};
+use crate::{Error, Format, PREVIEW_SIDE, Problem, Taken, encode, exif, explain, limits, looks};
 
 /// Of JPEG, the best first. Below the last one, fewer pixels look better than these.
 const QUALITIES: [u8; 11] = [90, 86, 82, 78, 74, 70, 66, 62, 58, 54, 50];
@@ -55,7 +55,12 @@ pub fn fit(bytes: &[u8], edit: &Edit) -> Result<Taken, Error> {
 ///
 /// # Errors
 /// Why it cannot be made.
-pub fn retouch(bytes: &[u8], edit: &Edit, Retouch { quarter_turns, logo }: Retouch<'_>) -> Result<Taken, Error> {
+pub fn retouch(bytes: &[u8], edit: &Edit, more: Retouch<'_>) -> Result<Taken, Error> {
+    make(bytes, edit, more, None)
+}
+
+pub(crate) fn make(bytes: &[u8], edit: &Edit, more: Retouch<'_>, canvas: Option<(u32, u32)>) -> Result<Taken, Error> {
+    let Retouch { quarter_turns, logo } = more;
     let mut reader = ImageReader::new(Cursor::new(bytes)).with_guessed_format().map_err(|_| Problem::Unknown)?;
     let had = match reader.format() {
         Some(ImageFormat::Gif) => return Err(Problem::Moves.into()),
@@ -86,6 +91,9 @@ pub fn retouch(bytes: &[u8], edit: &Edit, Retouch { quarter_turns, logo }: Retou
     }
     if let Some((logo, place)) = logo {
         image = with_logo(image, logo, place)?;
+    }
+    if let Some(canvas) = canvas {
+        image = looks::centred_on(image, canvas);
     }
     let written = written.and_then(|mut chunk| {
         let _ = Orientation::remove_from_exif_chunk(&mut chunk);
@@ -185,7 +193,7 @@ fn shrinking((width, height): (u32, u32), bytes: usize, most: usize) -> (u32, u3
 }
 
 /// JPEG knows no transparency: what shows through is white, as in the programs that show it.
-fn on_white(image: DynamicImage) -> DynamicImage {
+pub(crate) fn on_white(image: DynamicImage) -> DynamicImage {
     if !image.color().has_alpha() {
         return image;
     }

@@ -11,6 +11,7 @@ mod fit;
 #[cfg(test)]
 mod fit_tests;
 mod heif;
+pub mod looks;
 mod photo;
 #[cfg(test)]
 mod tests;

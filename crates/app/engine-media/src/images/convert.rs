@@ -56,14 +56,32 @@ pub fn fit(media: &Media, bytes: &[u8], fit: &Fit, now: Timestamp) -> Result<Tak
 
 /// As [`fit`], and also rotates the image and puts a logo on it. The crop is of the rotated image. Blocks.
 pub fn retouch(media: &Media, bytes: &[u8], fit: &Fit, more: Retouch<'_>, now: Timestamp) -> Result<Taken, ApiError> {
+    let whole = if more.quarter_turns % 2 == 1 { Size::new(media.height, media.width) } else { media.size() };
+    let made = imaging::retouch(bytes, &edit(media, whole, fit)?, more);
+    Ok(copy_of(media, made.map_err(refusal)?, now))
+}
+
+/// As [`fit`], and adds bars that bring the result to exactly `fit.size`. Blocks.
+pub fn pad(media: &Media, bytes: &[u8], fit: &Fit, now: Timestamp) -> Result<Taken, ApiError> {
+    let canvas = fit.size.unwrap_or(media.size());
+    let made = imaging::looks::padded(bytes, &edit(media, media.size(), fit)?, (canvas.width, canvas.height));
+    Ok(copy_of(media, made.map_err(refusal)?, now))
+}
+
+fn copy_of(media: &Media, image: imaging::Taken, now: Timestamp) -> Taken {
+    let taken = described(image, &media.name, now);
+    Taken { media: taken.media.with(media.text()), ..taken }
+}
+
+/// `whole` is the image's size after any rotation.
+fn edit(media: &Media, whole: Size, fit: &Fit) -> Result<Edit, ApiError> {
     if media.frames > 1 || !matches!(media.kind, MediaType::Jpeg | MediaType::Png | MediaType::Webp) {
         return Err(BadFile::Moves.into());
     }
-    let whole = if more.quarter_turns % 2 == 1 { Size::new(media.height, media.width) } else { media.size() };
     let rect = fit.crop.map(|crop| crop.rect(whole));
     let size = rect.map_or(whole, |rect| rect.size).within(Size::new(STORED_SIDE, STORED_SIDE));
     let size = fit.size.map_or(size, |most| size.within(most));
-    let edit = Edit {
+    Ok(Edit {
         crop: rect.map(|rect| imaging::Rect {
             left: rect.left,
             top: rect.top,
@@ -74,9 +92,7 @@ pub fn retouch(media: &Media, bytes: &[u8], fit: &Fit, more: Retouch<'_>, now: T
         bytes: fit.bytes.map(|most| most as usize),
         format: fit.kind.map(|kind| if kind == MediaType::Jpeg { Format::Jpeg } else { Format::Png }),
         keep_metadata: media.metadata,
-    };
-    let taken = described(imaging::retouch(bytes, &edit, more).map_err(refusal)?, &media.name, now);
-    Ok(Taken { media: taken.media.with(media.text()), ..taken })
+    })
 }
 
 /// The file as a network gets it. `most` comes from [`domain::text::fit::bytes_on_delivery`]. Blocks.

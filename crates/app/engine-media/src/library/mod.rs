@@ -1,5 +1,6 @@
 //! The media library: files come in, are described and filed, looked at and taken out.
 
+mod framing;
 pub mod notes;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -182,9 +183,11 @@ async fn fit_image(call: &Call, command: FitImage) -> Result<ImageFitted, ApiErr
     if fit == Fit::default() {
         return Ok(ImageFitted { media: root.unwrap_or(asked), undo: None });
     }
+    // a crop of a padded copy names no part of the first image
+    let is_padded = root.as_ref().is_some_and(|root| framing::is_padded(&asked, root));
     let made = match asked.made_from {
-        Some(made) => MadeFrom { media: made.media, fit: fit.after(made.fit) },
-        None => MadeFrom { media: of, fit },
+        Some(made) if !is_padded => MadeFrom { media: made.media, fit: fit.after(made.fit) },
+        _ => MadeFrom { media: of, fit },
     };
     // from the first image, so that nothing is lost twice; unless the one that was asked for has other pixels
     let (source, how) = match (root, asked.made_from) {
@@ -205,6 +208,11 @@ async fn fit_image(call: &Call, command: FitImage) -> Result<ImageFitted, ApiErr
     });
     let media = making.await??;
     drop(place);
+    add_copy(call, of, media, made).await
+}
+
+/// Puts a stored copy of `of` into the library, unless it is there already.
+async fn add_copy(call: &Call, of: MediaId, media: Media, made: MadeFrom) -> Result<ImageFitted, ApiError> {
     if let Some(media) = shelved(call, media.id).await? {
         return Ok(ImageFitted { media, undo: None });
     }
