@@ -5,7 +5,8 @@ use std::rc::Rc;
 
 use contract::changes::Undo;
 use contract::ffmpeg::WithWarnings;
-use contract::library::{AddMedia, FitImage, GetMedia};
+use contract::library::{AddMedia, GetMedia};
+use contract::looks::FitPhoto;
 use contract::posts::{ImageTaken, ImportImage};
 use contract::videos::{EncodeProgress, EncodeState, EncodeVideo};
 use domain::id::MediaId;
@@ -58,7 +59,7 @@ pub fn make(making: Making, sheet: Rc<Sheet>, edit: Callback<Edit>, known: Callb
             if !is_wanted() {
                 break;
             }
-            match call(FitImage { media, fit }).await {
+            match call(FitPhoto { media, fit }).await {
                 // nothing stays of what nobody waits for
                 Ok(fitted) if !is_wanted() => {
                     if let Some(undo) = fitted.undo {
