@@ -1,8 +1,10 @@
-//! `cargo xtask api`: fails if a public Rust item of the last release is gone or has changed.
+//! `cargo xtask api`: fails if a public Rust item of a release is gone or has changed, or if the offered API has grown.
 //!
-//! `rustdoc` gets both versions' JSON, `surface` lists and compares their items, and `signature` writes a type as text.
+//! `rustdoc` gets each version's JSON, `surface` lists and compares their items, `additions` sorts the new ones, and `signature`
+//! writes a type as text.
 //! cargo-semver-checks isn't used, because it doesn't compare types or follow re-exports between crates.
 
+mod additions;
 mod rustdoc;
 mod signature;
 mod surface;
@@ -12,43 +14,76 @@ mod tests;
 pub use rustdoc::as_compiler_wrapper;
 
 use crate::process::{cargo_target, note, root, run, step};
+use additions::Additions;
 use anyhow::{Context, Result, ensure};
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 use surface::Surface;
 
-/// The commit of the last release, 0.4.0.
-const RELEASE: &str = "c01f0edf";
+/// The commits of 0.4.0 and 0.5.0. The last one is the latest release.
+const RELEASES: [&str; 2] = ["c01f0edf", "2f091750"];
+
+/// The crates and modules whose public items programs may not rely on, unless an offered module re-exports them. `*` stands for
+/// any text. `docs/dev/development.md` names each.
+const NOT_OFFERED: &[&str] = &[
+    "engine_*",
+    "subject",
+    "*::looks",
+    "domain::document::card_design",
+    "domain::document::chosen_picture",
+    "domain::document::name_suggestion",
+    "domain::document::persona_look",
+];
 
 pub fn check() -> Result<()> {
     let folder = cargo_target()?.join("api");
-    let source = folder.join(RELEASE).join("source");
-    if !source.exists() {
-        export(&source).with_context(|| format!("could not read commit {RELEASE}; a shallow clone may lack it"))?;
-    }
-    step(&format!("public items of the release {RELEASE}"));
-    let released = Surface::of(&rustdoc::read(&source, &folder.join(RELEASE))?, None);
+    let releases = RELEASES.iter().map(|commit| release(commit, &folder.join(commit))).collect::<Result<Vec<_>>>()?;
     step("public items of the work tree");
     crate::texts::prepare()?;
-    let current = Surface::of(&rustdoc::read(&root(), &folder.join("current"))?, Some(&released));
+    let crates = rustdoc::read(&root(), &folder.join("current"))?;
 
-    let breaks = released.breaks(&current);
-    for line in &breaks {
-        println!("{line}");
+    let mut breaks = 0;
+    for (commit, released) in RELEASES.iter().zip(&releases) {
+        for line in released.breaks(&Surface::of(&crates, Some(released))) {
+            println!("since {commit}, {line}");
+            breaks += 1;
+        }
     }
-    ensure!(breaks.is_empty(), "changes that break code written against {RELEASE}: {}", breaks.len());
-    note(&format!("all {} released items are unchanged", released.count()));
+    let latest = releases.last().context("there is no release to compare with")?;
+    let Additions { expected, refused } = Additions::between(latest, &Surface::of(&crates, Some(latest)));
+    for key in &expected {
+        println!("added, as expected: {key}");
+    }
+    for key in &refused {
+        println!("added to the offered API: {key}");
+    }
+    ensure!(breaks == 0, "changes that break code written against a release: {breaks}");
+    ensure!(refused.is_empty(), "new items that must be private or in a module that isn't offered: {}", refused.len());
+    note(&format!("all {} released items are unchanged", latest.count()));
     Ok(())
 }
 
-/// Whether programs may rely on a library's items. The engine's inner crates count only where `engine` re-exports them.
-fn is_promised(crate_name: &str) -> bool {
-    !crate_name.starts_with("engine_")
+fn release(commit: &str, folder: &Path) -> Result<Surface> {
+    let source = folder.join("source");
+    if !source.exists() {
+        export(commit, &source)
+            .with_context(|| format!("could not read commit {commit}; a shallow clone may lack it"))?;
+    }
+    step(&format!("public items of the release {commit}"));
+    Ok(Surface::of(&rustdoc::read(&source, folder)?, None))
+}
+
+/// Whether programs may rely on the items of the crate or module with this path.
+fn is_offered(path: &str) -> bool {
+    !NOT_OFFERED.iter().any(|pattern| match pattern.split_once('*') {
+        Some((start, end)) => path.starts_with(start) && path.ends_with(end),
+        None => path == *pattern,
+    })
 }
 
 /// Writes the release's files to `source`. It uses an index of its own, so the repository doesn't change.
-fn export(source: &Path) -> Result<()> {
+fn export(commit: &str, source: &Path) -> Result<()> {
     let parent = source.parent().context("the target folder has no path")?;
     fs::create_dir_all(parent)?;
     let scratch = tempfile::tempdir_in(parent)?;
@@ -56,7 +91,7 @@ fn export(source: &Path) -> Result<()> {
         run(Command::new("git").current_dir(root()).env("GIT_INDEX_FILE", scratch.path().join("index")).args(args))
     };
     let files = scratch.path().join("files");
-    git(&["read-tree", RELEASE])?;
+    git(&["read-tree", commit])?;
     git(&["checkout-index", "--all", &format!("--prefix={}/", files.display())])?;
     Ok(fs::rename(files, source)?)
 }

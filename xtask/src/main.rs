@@ -114,7 +114,7 @@ enum Command {
     Cycles,
     /// List the API versions, limits, prices and model names that are old or about to end
     Dated(dated::Args),
-    /// Compare the libraries' public items with the last release, and fail on a break
+    /// Compare the libraries' public items with the releases, and fail on a break or an addition
     Api,
     /// Type-check and lint the workspace for macOS and Windows, on Linux
     Platforms(platforms::Args),

@@ -2,7 +2,7 @@
 //!
 //! Items are named by their public paths, so moving one behind a re-export changes nothing.
 
-use super::is_promised;
+use super::is_offered;
 use super::rustdoc::{Crate, Definition, Item};
 use super::signature::{Writer, at, flag, is, list, text, variant};
 use serde_json::Value;
@@ -15,7 +15,7 @@ const IGNORED_TRAITS: [&str; 6] = ["Freeze", "RefUnwindSafe", "TrivialClone", "U
 #[derive(Debug, Default)]
 pub struct Surface {
     /// What must stay, such as `function domain::apply`, with its signature.
-    items: BTreeMap<String, String>,
+    pub items: BTreeMap<String, String>,
     /// Items whose members a caller may have listed in full, with those members: the fields in a literal, the variants in a
     /// `match`, or the required items in an `impl`.
     closed: BTreeMap<String, BTreeSet<String>>,
@@ -30,9 +30,7 @@ impl Surface {
             reader.defined.extend(own.filter_map(|(id, definition)| Some((definition, Found::new(krate, *id)?))));
         }
         for root in crates.iter().filter_map(|krate| Found::new(krate, krate.root)) {
-            if is_promised(root.name()) {
-                reader.visit(root, root.name(), &mut Vec::new());
-            }
+            reader.visit(root, root.name(), &mut Vec::new());
         }
         for (definition, (found, paths)) in &mut reader.public {
             let is_new = |path: &str| released.is_some_and(|old| !old.items.contains_key(&found.key(path)));
@@ -212,13 +210,17 @@ struct Reader<'a> {
 impl<'a> Reader<'a> {
     /// `within` has the modules that lead here, since re-exports can form a cycle.
     fn visit(&mut self, found: Found<'a>, path: &str, within: &mut Vec<&'a Definition>) {
+        let is_module = found.inner().0 == "module";
+        if is_module && !is_offered(path) {
+            return;
+        }
         if let Some(definition) = found.krate.paths.get(&found.id) {
             let (_, paths) = self.public.entry(definition).or_insert((found, Vec::new()));
             if !paths.iter().any(|known| known == path) {
                 paths.push(path.to_owned());
             }
         }
-        if found.inner().0 == "module" {
+        if is_module {
             self.visit_members(found, path, within);
         }
     }

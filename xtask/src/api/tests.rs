@@ -1,14 +1,16 @@
 //! Compares small crates through the real rustdoc, so that a change of its format fails here.
 
+use super::NOT_OFFERED;
+use super::additions::Additions;
 use super::rustdoc::{Crate, document};
 use super::surface::Surface;
-use crate::process::run;
+use crate::process::{root, run};
 use std::process::Command;
 
-/// The crates `engine_core` and `engine`, which depends on it.
-fn workspace([core, engine]: [&str; 2]) -> Vec<Crate> {
+/// The crate `engine_core`, and the crate `outer`, which depends on it.
+fn workspace(outer: &str, [core, source]: [&str; 2]) -> Vec<Crate> {
     let folder = tempfile::tempdir().unwrap();
-    let documented = [("engine_core", core), ("engine", engine)].map(|(name, source)| {
+    let documented = [("engine_core", core), (outer, source)].map(|(name, source)| {
         let file = folder.path().join(format!("{name}.rs"));
         std::fs::write(&file, source).unwrap();
         let mut args = ["--edition=2024", "--crate-type", "lib", file.to_str().unwrap()].map(String::from).to_vec();
@@ -26,8 +28,8 @@ fn workspace([core, engine]: [&str; 2]) -> Vec<Crate> {
 
 /// The first line of each break, sorted.
 fn breaks(released: [&str; 2], current: [&str; 2]) -> Vec<String> {
-    let released = Surface::of(&workspace(released), None);
-    let breaks = released.breaks(&Surface::of(&workspace(current), Some(&released)));
+    let released = Surface::of(&workspace("engine", released), None);
+    let breaks = released.breaks(&Surface::of(&workspace("engine", current), Some(&released)));
     let mut lines: Vec<_> = breaks.iter().map(|one| one.lines().next().unwrap().to_owned()).collect();
     lines.sort();
     lines
@@ -111,4 +113,56 @@ fn an_inner_crate_counts_only_where_the_engine_re_exports_it() {
     let current = "pub enum Idle { A, B } pub mod ports { pub trait Clock { fn now(&self) -> u64; } }";
     let expected = ["changed: function engine::ports::Clock::now", "new variant B: enum engine::Renamed"];
     assert_eq!(breaks([released, engine], [current, engine]), expected);
+}
+
+#[test]
+fn the_offered_api_grows_only_by_what_open_types_commands_and_messages_need() {
+    let released = "
+        pub trait Command { type Reply; }
+        #[non_exhaustive] pub enum Open { A }
+        #[non_exhaustive] pub struct Options { pub a: u8 }
+        pub struct TodayTexts;";
+    let current = "
+        pub trait Command { type Reply; }
+        #[non_exhaustive] pub enum Open { A, B, C { c: u8 } }
+        #[non_exhaustive] pub struct Options { pub a: u8, pub look: looks::Look }
+        pub struct TodayTexts;
+        impl TodayTexts { pub fn greeting(&self) {} }
+        pub struct Ask { pub a: u8 }
+        pub struct Answer { pub a: u8 }
+        impl Command for Ask { type Reply = Vec<Answer>; }
+        pub mod looks {
+            pub struct Look;
+            pub fn draw() {}
+            pub fn leak() {}
+            impl crate::Command for Look { type Reply = (); }
+        }
+        pub use looks::leak;
+        pub fn extra() {}
+        impl Ask { pub fn helper() {} }
+        impl Options { pub const MAX: u8 = 1; }
+        impl Clone for Open { fn clone(&self) -> Self { Self::A } }";
+    let released = Surface::of(&workspace("contract", ["", released]), None);
+    let current = Surface::of(&workspace("contract", ["pub fn inner() {}", current]), Some(&released));
+    let Additions { expected, refused } = Additions::between(&released, &current);
+    let accidents = [
+        "const contract::Options::MAX",
+        "function contract::Ask::helper",
+        "function contract::extra",
+        "function contract::leak",
+        "impl Clone for contract::Open",
+    ];
+    assert_eq!(refused, accidents);
+    for key in ["variant contract::Open::B", "field contract::Options::look", "struct contract::Answer"] {
+        assert!(expected.iter().any(|listed| listed == key), "{key} in {expected:?}");
+    }
+    assert!(!expected.concat().contains("looks"), "{expected:?}");
+}
+
+#[test]
+fn the_manual_names_everything_that_is_not_offered() {
+    let manual = std::fs::read_to_string(root().join("docs/dev/development.md")).unwrap();
+    for path in NOT_OFFERED {
+        assert!(manual.contains(&format!("`{path}`")), "{path}");
+    }
 }
