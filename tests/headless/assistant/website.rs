@@ -222,7 +222,7 @@ fn a_large_site_is_read_only_in_part() {
     site.put("/", 200, format!("{ABOUT}{links}"));
     propose(&program, &site);
     let asked = |part: &str| site.requests().iter().filter(|path| path.contains(part)).count();
-    assert_eq!((asked("/robots.txt"), asked("/menu/"), asked(".jpg")), (1, 9, 24));
+    assert_eq!((asked("/robots.txt"), asked("/menu/"), asked(".jpg")), (1, 9, 36));
 }
 
 #[test]
@@ -268,8 +268,37 @@ fn a_sites_fonts_are_named_and_the_installed_ones_go_into_the_brand() {
         format!("http://127.0.0.1:{}", scripted::serve(move |_| scripted::Response::file(page.clone().into_bytes())));
     ada::also_allow(&app, &url);
     let found = ask(&app, "find_website_fonts", json!({ "url": url }));
-    assert_eq!(found, json!({ "headline": "DM Serif Display", "text": "No Such" }));
+    assert_eq!(found, json!({ "headline": "DM Serif Display", "text": "No Such", "look": "editorial" }));
     let of = json!({ "persona": accept(&app, &json!({ "name": "The Mill", "url": url }))["persona"] });
     assert_eq!(ask(&app, "get_headline_font", of.clone()), found["headline"]);
     assert_eq!(ask(&app, "get_persona_brand", of)["font"], "");
+}
+
+#[test]
+fn accepting_stores_the_suggested_look_and_keeps_a_chosen_one() {
+    let (_folder, _, _, program) = ada::start();
+    let site = Site::empty();
+    let css = "body{font-family:'DejaVu Sans',sans-serif} h1{text-transform:uppercase}";
+    site.put("/", 200, format!("<style>{css}</style><h1>Stone Wheel</h1>{ABOUT}"));
+    let proposal = propose(&program, &site)["proposal"].take();
+    assert_eq!(ask(&program, "find_website_fonts", json!({ "url": site.url() }))["look"], "poster");
+    let persona = accept(&program, &proposal)["persona"].take();
+    let of = json!({ "persona": persona });
+    assert_eq!(ask(&program, "get_look", of.clone()), "poster");
+    assert_eq!(ask(&program, "get_persona_brand", of.clone())["font"], "", "a fallback isn't the brand's font");
+    ask(&program, "save_look", json!({ "persona": persona, "look": "soft" }));
+    accept(&program, &proposal);
+    assert_eq!(ask(&program, "get_look", of), "soft");
+}
+
+#[test]
+fn a_reduced_photo_is_replaced_by_its_original_if_there_is_one() {
+    let (_folder, _, _, program) = ada::start();
+    let site = Site::bakery();
+    let pie = include_bytes!("../../support/testkit/sites/bakery/img/pie.jpg");
+    site.put("/img/tart-600x450.jpg", 200, pie.as_slice());
+    site.put("/", 200, format!("{ABOUT}<img src=/img/sourdough-300x225.jpg><img src=/img/tart-600x450.jpg>"));
+    let photos = propose(&program, &site)["proposal"]["photos"].take();
+    let expected = ["sourdough.jpg", "tart-600x450.jpg"].map(|file| format!("{}img/{file}", site.url()));
+    assert_eq!(each(&photos, "/url"), expected);
 }

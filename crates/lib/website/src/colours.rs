@@ -15,6 +15,17 @@ const COLOURS_MAX: usize = 3;
 const CANDIDATES_MAX: usize = 40;
 /// The score of a logo's only colour if the page doesn't use it: more than that of links alone.
 const LOGO: f32 = 8.0;
+/// The share of a logo's colours from which it confirms one, and the part of the top score that this one needs to come first.
+const CONFIRMING_SHARE: f32 = 0.25;
+const CONFIRMED_SCORE: f32 = 0.25;
+/// The most that links and a few details score. Such a colour is only the accent of a site with black buttons or bars.
+const ACCENT_MAX: f32 = 4.5;
+/// The darkest channel of a pale colour.
+const PALE_MIN: u8 = 140;
+/// Two colours whose channels differ by less, in sum, look the same.
+const SAME_DISTANCE: u32 = 50;
+/// The brightest channel of a black.
+const BLACK_MAX: u8 = 56;
 /// Style sheets of frameworks and widgets.
 const LIBRARIES: &str = "bootstrap awesome font icon animate aos swiper slick owl lightbox fancybox magnific normalize \
     reset jquery leaflet cookie print wp-includes /plugins/ /vendor/";
@@ -86,7 +97,9 @@ impl Palette {
     }
 
     fn add(&mut self, value: Option<String>, purpose: Use) {
-        if let Some(colour) = value.as_deref().and_then(parse).filter(|colour| is_colourful(*colour)) {
+        if let Some(colour) =
+            value.as_deref().and_then(parse).filter(|colour| is_colourful(*colour) || is_black(*colour))
+        {
             let count = self.0.entry((colour, purpose)).or_default();
             *count = if purpose >= Use::Primary { 1.0 } else { *count + 1.0 };
         }
@@ -124,7 +137,7 @@ pub(crate) fn is_own_style_sheet(url: &Url) -> bool {
     !LIBRARIES.split_whitespace().any(|name| link.to_ascii_lowercase().contains(name))
 }
 
-/// Up to three as `#rrggbb`, the main one first. The first page is the home page.
+/// Up to three as `#rrggbb`, the main one first, which is black for a site in black and white. The first page is the home page.
 pub fn of_site(pages: &[Page], manifest: &Manifest, logo: Option<&Picture>) -> Vec<String> {
     let theme = pages.first().map_or("", |home| home.theme_colour.as_str());
     choose(pages, &[theme, &manifest.theme_colour], &logo.map(Picture::colours).unwrap_or_default())
@@ -150,8 +163,10 @@ fn choose(pages: &[Page], declared: &[&str], logo: &[(Rgb, f32)]) -> Vec<String>
     let mut scores = scores(pages);
     let in_logo =
         |colour: Rgb| logo.iter().filter(|(own, _)| is_shade(*own, colour)).map(|(_, share)| share).sum::<f32>();
-    let is_borrowed = |colour: Rgb| BORROWED.contains(&hex(colour)) && in_logo(colour) == 0.0;
+    let is_logos = |colour: Rgb| logo.iter().any(|(own, _)| distance(*own, colour) < SAME_DISTANCE);
+    let is_borrowed = |colour: Rgb| BORROWED.contains(&hex(colour)) && !is_logos(colour);
     scores.retain(|(colour, _)| !is_borrowed(*colour));
+    let shown: Vec<Rgb> = scores.iter().map(|(colour, _)| *colour).collect();
     let top = scores.iter().map(|(_, score)| *score).fold(1.0, f32::max);
     let declared =
         declared.iter().filter_map(|value| parse(value)).find(|colour| is_colourful(*colour) && !is_borrowed(*colour));
@@ -164,8 +179,37 @@ fn choose(pages: &[Page], declared: &[&str], logo: &[(Rgb, f32)]) -> Vec<String>
     }
     scores.sort_by(|one, other| other.1.total_cmp(&one.1));
     let best = scores.first().map_or(0.0, |(_, score)| *score);
-    let chosen = scores.into_iter().filter(|(_, score)| score * 12.0 >= best).take(COLOURS_MAX);
-    chosen.map(|(colour, _)| format!("#{}", hex(colour))).collect()
+    scores.retain(|(_, score)| score * 12.0 >= best);
+    // a pale or muted part of the logo doesn't displace a strong colour
+    let is_strong = |colour: Rgb| strength(colour) >= 1.0 && colour.iter().any(|channel| *channel < PALE_MIN);
+    let is_confirmed =
+        |colour: Rgb| shown.contains(&colour) && in_logo(colour) >= CONFIRMING_SHARE && is_strong(colour);
+    let is_top_in_logo = scores.first().is_some_and(|(colour, _)| in_logo(*colour) > 0.0);
+    let rivals = scores.iter().filter(|(_, score)| !is_top_in_logo && *score >= best * CONFIRMED_SCORE);
+    let confirmed = rivals.map(|(colour, _)| *colour).find(|colour| is_confirmed(*colour));
+    let black = match scores.first() {
+        None => black(pages, Use::Heading),
+        Some(_) if best <= ACCENT_MAX && !is_top_in_logo => black(pages, Use::Bar),
+        Some(_) => None,
+    };
+    let main = confirmed.or(black);
+    let others = scores.into_iter().map(|(colour, _)| colour).filter(|colour| Some(*colour) != main);
+    main.into_iter().chain(others).take(COLOURS_MAX).map(|colour| format!("#{}", hex(colour))).collect()
+}
+
+/// The black that the pages use most, for purposes that show at least as much as `least`.
+fn black(pages: &[Page], least: Use) -> Option<Rgb> {
+    let mut scores: BTreeMap<Rgb, f32> = BTreeMap::new();
+    for ((colour, purpose), count) in pages.iter().flat_map(|page| &page.palette.0) {
+        if is_black(*colour) && *purpose <= least {
+            *scores.entry(*colour).or_default() += purpose.weight() * count.sqrt();
+        }
+    }
+    scores.into_iter().max_by(|one, other| one.1.total_cmp(&other.1)).map(|(colour, _)| colour)
+}
+
+fn is_black(colour: Rgb) -> bool {
+    !is_colourful(colour) && colour.iter().all(|channel| *channel <= BLACK_MAX)
 }
 
 /// The most used shade stands for the others, and comes first.
@@ -174,7 +218,8 @@ fn scores(pages: &[Page]) -> Vec<(Rgb, f32)> {
     for (place, page) in pages.iter().enumerate() {
         // the home page counts as much as the rest
         let weight = if place == 0 { 1.0 } else { 1.0 / (pages.len() - 1) as f32 };
-        page.palette.0.iter().for_each(|(key, count)| *counts.entry(*key).or_default() += count * weight);
+        let colourful = page.palette.0.iter().filter(|((colour, _), _)| is_colourful(*colour));
+        colourful.for_each(|(key, count)| *counts.entry(*key).or_default() += count * weight);
     }
     let mut scores: BTreeMap<Rgb, f32> = BTreeMap::new();
     for ((colour, purpose), count) in counts {
@@ -235,6 +280,9 @@ pub(crate) fn is_colourful([red, green, blue]: Rgb) -> bool {
 pub(crate) fn is_shade(one: Rgb, other: Rgb) -> bool {
     let hue = |[red, green, blue]: Rgb| csscolorparser::Color::from_rgba8(red, green, blue, 255).to_hsla()[0];
     let turn = (hue(one) - hue(other)).abs();
-    let distance: u32 = one.into_iter().zip(other).map(|(one, other)| u32::from(one.abs_diff(other))).sum();
-    distance < 50 || (turn.min(360.0 - turn) < 16.0 && distance < 160)
+    distance(one, other) < SAME_DISTANCE || (turn.min(360.0 - turn) < 16.0 && distance(one, other) < 160)
+}
+
+fn distance(one: Rgb, other: Rgb) -> u32 {
+    one.into_iter().zip(other).map(|(one, other)| u32::from(one.abs_diff(other))).sum()
 }

@@ -5,9 +5,11 @@ use std::collections::BTreeMap;
 use crate::css;
 use crate::dom::Dom;
 
-/// They are nobody's choice for a brand.
-const SYSTEM: &str = "serif,sans serif,monospace,cursive,system ui,ui sans serif,ui serif,ui monospace,apple system,\
-    blinkmacsystemfont,segoe ui,arial,helvetica,helvetica neue,times,times new roman,initial,revert";
+/// What systems, frameworks and Sendoff fall back on. They are nobody's choice for a brand.
+const SYSTEM: &str = "serif,sans serif,sans,monospace,cursive,initial,revert,system ui,ui sans serif,ui serif,\
+    ui monospace,apple system,blinkmacsystemfont,segoe ui,arial,helvetica,helvetica neue,times,times new roman,georgia,\
+    verdana,tahoma,trebuchet ms,calibri,courier,courier new,dejavu sans,dejavu serif,liberation sans,liberation serif,\
+    noto sans,roboto,inter";
 /// What site builders add to a family's name.
 const SUFFIXES: [&str; 10] =
     ["regular", "bold", "semibold", "medium", "light", "variable", "webfont", "w01", "v2", "vf"];
@@ -28,8 +30,7 @@ impl Fonts {
         let (mut headings, mut others) = (BTreeMap::<String, usize>::new(), BTreeMap::new());
         let texts = dom.all().filter(|(_, node)| node.name.is_empty() && !node.unseen && node.letters > 0);
         for (at, node) in texts.take(TEXTS_MAX) {
-            let mut values = dom.ancestors(at).filter_map(|(at, _)| css::value(dom, at, "font-family"));
-            let name = values.find(|value| value != "inherit" && value != "unset").and_then(|value| family(&value));
+            let name = css::inherited(dom, at, "font-family").and_then(|value| family(&value));
             let (counts, weight) = match dom.ancestors(at).find_map(|(_, node)| node.heading_level()) {
                 Some(level) => (&mut headings, 4_usize.saturating_sub(level.into()).pow(2)),
                 None => (&mut others, 1),
@@ -43,7 +44,7 @@ impl Fonts {
 }
 
 /// The first family of a `font-family` or a `font`, as people write it: `__Open_Sans_1a2b3c` is Open Sans.
-fn family(value: &str) -> Option<String> {
+pub(crate) fn family(value: &str) -> Option<String> {
     let (first, _) = css::pieces(value, b",").find(|(name, _)| !name.contains("wfont_") && !name.contains("wf_"))?;
     let parts: Vec<&str> = css::pieces(first, b" ").map(|(part, _)| part).collect();
     let is_size =

@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use url::Url;
 
+use crate::css::Sheet;
 use crate::dom::{BODY, Dom, Node};
 use crate::links::{self, resolve};
 use crate::text::{self, Line};
@@ -12,8 +13,12 @@ use crate::words::{self, DECORATION, NO_DESCRIPTION};
 use crate::{Page, css, topics};
 
 const IMAGES_MAX: usize = 60;
-/// The width that is asked for where a page offers several.
-const WIDTH: u32 = 1_200;
+/// The width that is asked for where a page offers several. A wide photo of this size still fills an upright card.
+pub(crate) const WIDTH: u32 = 2_048;
+/// A narrower copy is of no use for a card.
+const THUMBNAIL_WIDTH: u32 = 600;
+/// The turns that a likely drawing waits.
+const DRAWING_TURNS: usize = 4;
 const CONTEXT_MAX: usize = 300;
 const ALT_MAX: usize = 300;
 /// In letters. A box without a heading that has more is a page's text, and not about one photo.
@@ -22,6 +27,9 @@ const PARTNERS: &str = "sponsor* partner partners logos";
 /// Scripts that load images late keep the real URL in one of these, and a placeholder in `src`.
 const SOURCES: &[&str] = &["data-lazy-src", "data-src", "data-lazy", "data-original", "data-image", "src"];
 const SOURCE_SETS: &[&str] = &["data-lazy-srcset", "data-srcset", "srcset"];
+/// In the names of the attributes in which galleries keep a photo's full size.
+const FULL_SIZES: [&str; 4] = ["full", "large", "zoom", "orig-file"];
+/// These may have a URL without an extension.
 const BACKGROUNDS: &[&str] = &[
     "data-bg",
     "data-background",
@@ -51,37 +59,65 @@ impl Image {
     }
 }
 
-/// The photos of all pages without repeats. The pages take turns, and described photos come first.
+/// The photos of all pages without repeats. The pages take turns, each with a described photo and one that isn't.
 ///
 /// The backgrounds of `style_sheets` come last. Pages that were [refined](crate::site::refine) already have those that they use.
 pub fn photos(pages: &[Page], style_sheets: &[(Url, String)]) -> Vec<Image> {
-    let mut all: Vec<(usize, Image)> = pages.iter().flat_map(|page| page.photos.iter().cloned().enumerate()).collect();
-    if let Some(home) = pages.first() {
-        let backgrounds =
-            style_sheets.iter().flat_map(|(base, css)| css::urls(css).filter_map(|url| resolve(url, Some(base))));
-        let photos = backgrounds.filter(|url| is_jpeg_or_webp(url) && !is_decoration(url, "")).take(4);
-        all.extend(photos.map(|url| (IMAGES_MAX, Image::bare(url, &home.url))));
-    }
+    let mut all: Vec<Image> = pages.iter().flat_map(|page| &page.photos).cloned().collect();
     // a banner that stands beside several texts belongs to none
     let disagree = |titles: &HashSet<String>| {
         let shortest = titles.iter().min_by_key(|title| title.len()).map_or("", |title| title);
         titles.iter().any(|title| !title.contains(shortest))
     };
     let mut titles: HashMap<Url, HashSet<String>> = HashMap::new();
-    for (_, image) in all.iter().filter(|(_, image)| !image.context.is_empty()) {
+    for image in all.iter().filter(|image| !image.context.is_empty()) {
         titles.entry(image.url.clone()).or_default().extend(image.context.lines().next().map(str::to_lowercase));
     }
-    for (_, image) in all.iter_mut().filter(|(_, image)| titles.get(&image.url).is_some_and(disagree)) {
+    for image in all.iter_mut().filter(|image| titles.get(&image.url).is_some_and(disagree)) {
         (image.heading, image.context) = Default::default();
     }
-    // a PNG is more often a drawing
-    all.sort_by_key(|(place, image)| {
-        let lacks = [image.context.is_empty(), image.context.is_empty() && image.alt.is_empty()];
-        let is_drawing = links::extension(&image.url) == "png" && image.alt.is_empty();
-        (lacks.into_iter().filter(|lacks| *lacks).count() + 2 * usize::from(is_drawing), *place)
-    });
+    // of a photo's places, the one that says most about it is kept
+    all.sort_by_key(|image| (image.context.is_empty(), image.alt.is_empty()));
     let mut seen: HashSet<Url> = pages.iter().flat_map(|page| &page.logos).cloned().collect();
-    all.into_iter().map(|(_, image)| image).filter(|image| seen.insert(image.url.clone())).collect()
+    all.retain(|image| seen.insert(image.url.clone()));
+    let mut spare: Vec<Image> = pages.iter().filter_map(|page| page.preview.clone()).collect();
+    if let Some(home) = pages.first() {
+        let backgrounds =
+            style_sheets.iter().flat_map(|(base, css)| css::urls(css).filter_map(|url| resolve(url, Some(base))));
+        let photos = backgrounds.filter(|url| is_jpeg_or_webp(url) && !is_decoration(url, "")).take(4);
+        spare.extend(photos.map(|url| Image::bare(url, &home.url)));
+    }
+    spare.retain(|image| seen.insert(image.url.clone()));
+    [in_turns(all), spare].concat()
+}
+
+fn in_turns(images: Vec<Image>) -> Vec<Image> {
+    let mut taken: HashMap<(Url, bool), usize> = HashMap::new();
+    let mut turns = Vec::new();
+    for image in images {
+        let is_described = !image.context.is_empty() || !image.alt.is_empty();
+        // a PNG is more often a drawing
+        let is_drawing = links::extension(&image.url) == "png" && image.alt.is_empty();
+        let count = taken.entry((image.page.clone(), is_described)).or_default();
+        *count += 1;
+        turns.push((if is_drawing { *count + DRAWING_TURNS } else { *count }, image));
+    }
+    turns.sort_by_key(|(turn, _)| *turn);
+    turns.into_iter().map(|(_, image)| image).collect()
+}
+
+/// The URLs of photos in the `data-` attributes whose names are `wanted`.
+fn in_attributes<'a>(node: &'a Node, base: &'a Url, wanted: fn(&str) -> bool) -> impl Iterator<Item = Url> {
+    let attributes = node.attributes.iter().filter(move |(name, _)| name.starts_with("data-") && wanted(name));
+    let links = attributes.map(|(_, value)| css::urls(value).next().unwrap_or(value));
+    links
+        .filter(|link| !link.contains([',', '"']))
+        .filter_map(move |link| resolve(link, Some(base)))
+        .filter(is_photo_file)
+}
+
+fn is_photo_file(url: &Url) -> bool {
+    is_jpeg_or_webp(url) || links::extension(url) == "png"
 }
 
 fn is_jpeg_or_webp(url: &Url) -> bool {
@@ -93,8 +129,12 @@ pub(crate) fn read(dom: &Dom, lines: &[Line], margins: &[bool], base: &Url, page
         |node: &Node| !node.unseen || (node.name == "video" && !node.parent.is_some_and(|at| dom.node(at).unseen));
     let found = dom.elements().filter(|(_, node)| is_shown(node)).filter_map(|(at, node)| {
         let is_image = node.name == "img";
-        let url =
-            if is_image { enlarged(dom, at, base).or_else(|| source(dom, at, base)) } else { background(node, base) }?;
+        let url = if is_image {
+            enlarged(dom, at, base).or_else(|| source(dom, at, base))?
+        } else {
+            let shown = background(node, base).or_else(|| backdrop(dom, at, base))?;
+            enlarged(dom, at, base).unwrap_or(shown)
+        };
         let is_tiny =
             ["width", "height"].iter().any(|side| node.get(side).parse().is_ok_and(|pixels: u32| pixels < 50));
         let alt = Some(node.get("alt")).filter(|alt| alt.split(' ').count() <= 2).unwrap_or_default();
@@ -183,21 +223,38 @@ pub(crate) fn source(dom: &Dom, at: usize, base: &Url) -> Option<Url> {
         let from_set = SOURCE_SETS.iter().filter_map(|name| best_of_set(node.get(name)));
         let candidates = from_set.chain(SOURCES.iter().map(|name| node.get(name)));
         let mut urls = candidates.filter_map(|link| resolve(&link.replace("{width}", &WIDTH.to_string()), Some(base)));
-        urls.find(|url| links::extension(url) != "avif")
+        let usable = urls.find(|url| links::extension(url) != "avif");
+        // each script for loading images late has attributes of its own
+        let late = || in_attributes(node, base, |_| true).next();
+        match usable {
+            Some(url) if is_decoration(&url, "") => late().or(Some(url)),
+            Some(url) => Some(url),
+            None => late(),
+        }
     };
     let picture = dom.ancestors(at).take(2).find(|(_, node)| node.name == "picture");
     let sources = picture.into_iter().flat_map(|(at, _)| dom.inside(at).take(20));
-    let mut sources = sources.filter(|node| node.name == "source" && !node.get("type").contains("avif"));
-    let own = file(dom.node(at));
-    let is_stand_in = own.as_ref().is_none_or(|url| is_decoration(url, ""));
-    is_stand_in.then(|| sources.find_map(file)).flatten().or(own).map(full_size)
+    let mut sources = sources.filter(|node| {
+        node.name == "source" && !node.get("type").contains("avif") && Sheet::is_for_screen(node.get("media"))
+    });
+    sources.find_map(file).or_else(|| file(dom.node(at))).map(full_size)
 }
 
-/// A thumbnail in a gallery links to its photo.
+/// A thumbnail in a gallery links to its photo, or names it in an attribute.
 fn enlarged(dom: &Dom, at: usize, base: &Url) -> Option<Url> {
-    let (_, link) = dom.ancestors(at).take(2).find(|(_, node)| node.name == "a")?;
-    resolve(link.get("href"), Some(base))
-        .filter(|url| ["jpg", "jpeg", "png", "webp"].contains(&links::extension(url).as_str()))
+    let link = dom.upwards(at).take(4).find(|(_, node)| node.name == "a");
+    let linked = link.and_then(|(_, link)| resolve(link.get("href"), Some(base))).filter(is_photo_file);
+    let is_full_size = |name: &str| FULL_SIZES.iter().any(|part| name.contains(part));
+    linked.or_else(|| in_attributes(dom.node(at), base, is_full_size).next())
+}
+
+/// A background that a pseudo-element, a variable or a script adds. A box around an `img` names that image instead.
+fn backdrop(dom: &Dom, at: usize, base: &Url) -> Option<Url> {
+    let node = dom.node(at);
+    let styled = [node.style.get(css::BACKDROP)].into_iter().chain(css::urls(node.get("style")));
+    let mut styled = styled.filter_map(|link| resolve(link, Some(base))).filter(is_photo_file);
+    let is_box = || node.is(&["a", "button", "source"]) || dom.inside(at).take(20).any(|node| node.name == "img");
+    styled.next().or_else(|| in_attributes(node, base, |_| true).next().filter(|_| !is_box()))
 }
 
 pub(crate) fn background(node: &Node, base: &Url) -> Option<Url> {
@@ -231,13 +288,13 @@ fn full_size(mut url: Url) -> Url {
     if url.host_str() == Some("static.wixstatic.com")
         && let Some((file, _)) = path.strip_prefix("/media/").and_then(|rest| rest.split_once("/v1/"))
     {
-        url.set_path(&format!("/media/{file}/v1/fit/w_1600,h_1600/{file}"));
+        url.set_path(&format!("/media/{file}/v1/fit/w_{WIDTH},h_{WIDTH}/{file}"));
     } else if path.contains("/wp-content/uploads/")
         && let Some((stem, extension)) = path.rsplit_once('.')
         && let Some((original, size)) = stem.rsplit_once('-')
         && let Some((Ok(width), Ok(_))) =
             size.split_once('x').map(|(width, height)| (width.parse::<u32>(), height.parse::<u32>()))
-        && width < WIDTH / 2
+        && width < THUMBNAIL_WIDTH
     {
         url.set_path(&format!("{original}.{extension}"));
     }

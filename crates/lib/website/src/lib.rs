@@ -11,6 +11,7 @@ mod fonts;
 pub mod images;
 pub mod links;
 pub mod logo;
+pub mod looks;
 mod name;
 mod page;
 pub mod picture;

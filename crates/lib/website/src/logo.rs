@@ -73,7 +73,9 @@ fn score(dom: &Dom, at: usize, url: Option<&Url>, base: &Url, place: usize) -> O
     let is_icon = url.is_none()
         && !is_named
         && (node.is_called("icon lucide feather fa bi") || around().any(|node| node.name == "button"));
-    if is_partner || is_icon || (leads_away && !(in_header && is_named && place == 0)) || (place >= TOP && !in_footer) {
+    // with a label, it is a button for a chat or a booking service
+    let may_lead_away = in_header && is_named && place == 0 && link.is_some_and(|link| link.letters == 0);
+    if is_partner || is_icon || (leads_away && !may_lead_away) || (place >= TOP && !in_footer) {
         return None;
     }
     let is_likely = match url {

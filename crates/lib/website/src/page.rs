@@ -12,6 +12,7 @@ use crate::dom::Dom;
 use crate::fonts::Fonts;
 use crate::images::{self, Image};
 use crate::links::{self, Link, resolve};
+use crate::looks::Typeface;
 use crate::text::{self, Section};
 use crate::{clutter, colours, logo, name, topics, words};
 
@@ -48,6 +49,7 @@ pub struct Page {
     has_text: bool,
     pub(crate) sections: Vec<Section>,
     pub(crate) palette: Palette,
+    pub(crate) typeface: Option<Typeface>,
     pub(crate) names: name::Clues,
     pub(crate) site_name: String,
     pub(crate) description: String,
@@ -55,6 +57,8 @@ pub struct Page {
     pub(crate) headings: Vec<topics::Heading>,
     pub(crate) links: Vec<Link>,
     pub(crate) photos: Vec<Image>,
+    /// What it offers for the previews of links, which is often a banner with text.
+    pub(crate) preview: Option<Image>,
     pub(crate) logos: Vec<Url>,
     /// The largest first.
     pub(crate) icons: Vec<Url>,
@@ -95,13 +99,14 @@ impl Page {
         clutter::hide_invisible(&mut dom);
         let (logos, names, palette) = (logo::read(&dom, &base), name::Clues::read(&dom, &base), Palette::read(&dom));
         let fonts = Fonts::read(&dom);
+        let typeface = Typeface::read(&dom);
         clutter::hide_furniture(&mut dom);
         let (lines, margins) = (text::read(&dom), clutter::margins(&dom));
         let sections = text::sections(&dom, &lines);
         let text = text::joined(&sections);
-        let mut photos = images::read(&dom, &lines, &margins, &base, url);
+        let photos = images::read(&dom, &lines, &margins, &base, url);
         let shared = resolve(&meta(&dom, &["og:image"]), Some(&base)).filter(|url| !images::is_decoration(url, ""));
-        photos.extend(shared.map(|image| Image { alt: meta(&dom, &["og:image:alt"]), ..Image::bare(image, url) }));
+        let preview = shared.map(|image| Image { alt: meta(&dom, &["og:image:alt"]), ..Image::bare(image, url) });
         let refresh = meta(&dom, &["refresh"]);
         let title = dom.named("title").next().map(|(at, _)| dom.source(at)).unwrap_or_default();
         Self {
@@ -127,6 +132,7 @@ impl Page {
             sections,
             palette,
             fonts,
+            typeface,
             names,
             css,
             style_sheets,
@@ -136,6 +142,7 @@ impl Page {
             json_ld,
             links,
             photos,
+            preview,
             logos,
             icons,
         }

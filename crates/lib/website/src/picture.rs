@@ -10,6 +10,11 @@ const SIDE: usize = 12;
 const SAMPLES: usize = 4;
 /// Copies in another size or quality differ by less, on average, in a channel of a cell.
 const SAME: usize = 7;
+/// A drawing or a banner of text has this many flat colours, which cover this percentage of it.
+const FLAT_COLOURS: usize = 4;
+const FLAT_PERCENT: usize = 88;
+/// How far a channel of a flat colour may vary in a compressed file.
+const FLAT_RANGE: u8 = 8;
 
 #[derive(Debug, Clone)]
 pub struct Picture {
@@ -38,13 +43,25 @@ impl Picture {
         u64::from(self.width) * u64::from(self.height)
     }
 
-    /// Large enough for a post, no strip, no cut-out and not blank.
+    /// Large enough for a post, no strip, no cut-out, not blank and no flat graphic.
     pub fn is_photo(&self) -> bool {
         let (short, long) = (self.width.min(self.height), self.width.max(self.height));
         let transparent = self.samples.iter().filter(|[.., alpha]| *alpha < 128).count();
         let brightness = || self.cells().map(|cell| cell.iter().sum::<usize>());
         let contrast = brightness().max().unwrap_or(0) - brightness().min().unwrap_or(0);
-        short >= 250 && long >= 400 && long <= short * 3 && transparent * 4 < self.samples.len() && contrast > 60
+        let is_large = short >= 250 && long >= 400 && long <= short * 3;
+        is_large && transparent * 4 < self.samples.len() && contrast > 60 && !self.is_graphic()
+    }
+
+    /// An icon, a logo or a banner of text. A small product on white differs in that the rest of it isn't flat.
+    fn is_graphic(&self) -> bool {
+        let mut rest: Vec<Rgb> = self.samples.iter().map(|[red, green, blue, _]| [*red, *green, *blue]).collect();
+        remove_commonest(&mut rest);
+        let foreground = rest.len();
+        for _ in 1..FLAT_COLOURS {
+            remove_commonest(&mut rest);
+        }
+        rest.len() * 100 <= self.samples.len() * (100 - FLAT_PERCENT) && rest.len() * 4 <= foreground * 3
     }
 
     /// Large enough for a card, and visible on white.
@@ -53,9 +70,35 @@ impl Picture {
         self.width.max(self.height) >= 96 && self.width.min(self.height) >= 24 && self.samples.iter().any(is_visible)
     }
 
+    /// Also if one of them is the other's middle, cut to another shape.
     pub fn is_same(&self, other: &Self) -> bool {
-        let channels = self.cells().flatten().zip(other.cells().flatten());
-        channels.map(|(one, other)| one.abs_diff(other)).sum::<usize>() < SAME * SIDE * SIDE * 3
+        let are_alike = |one: Vec<[usize; 3]>, other: Vec<[usize; 3]>| {
+            let channels = one.iter().flatten().zip(other.iter().flatten());
+            channels.map(|(one, other)| one.abs_diff(*other)).sum::<usize>() < SAME * SIDE * SIDE * 3
+        };
+        are_alike(self.cells().collect(), other.cells().collect())
+            || are_alike(self.cells_as(other), other.cells().collect())
+            || are_alike(self.cells().collect(), other.cells_as(self))
+    }
+
+    /// The cells of its middle, in the shape of the other picture.
+    fn cells_as(&self, other: &Self) -> Vec<[usize; 3]> {
+        let ratio = |picture: &Self| picture.width as f32 / picture.height.max(1) as f32;
+        let stretch = ratio(other) / ratio(self);
+        let moved = |cell: usize, sample: usize, share: f32| {
+            let middle = (SIDE * SAMPLES) as f32 / 2.0;
+            // the cast saturates
+            (middle + ((cell * SAMPLES + sample) as f32 + 0.5 - middle) * share.min(1.0)) as usize
+        };
+        let samples = (0..self.samples.len()).filter_map(|at| {
+            let cell = at / (SAMPLES * SAMPLES);
+            let sample = at % (SAMPLES * SAMPLES);
+            let x = moved(cell % SIDE, sample % SAMPLES, stretch);
+            let y = moved(cell / SIDE, sample / SAMPLES, 1.0 / stretch);
+            let cell = y / SAMPLES * SIDE + x / SAMPLES;
+            self.samples.get(cell * SAMPLES * SAMPLES + y % SAMPLES * SAMPLES + x % SAMPLES).copied()
+        });
+        Self { width: other.width, height: other.height, samples: samples.collect() }.cells().collect()
     }
 
     /// The most frequent colour that isn't black, white or grey.
@@ -98,5 +141,16 @@ impl Picture {
             };
             [0, 1, 2].map(|channel| sum(channel) / cell.len())
         })
+    }
+}
+
+/// Removes the most frequent colour, with those that are nearly the same.
+fn remove_commonest(pixels: &mut Vec<Rgb>) {
+    let mut counts: BTreeMap<Rgb, usize> = BTreeMap::new();
+    for pixel in pixels.iter() {
+        *counts.entry(pixel.map(|channel| channel / FLAT_RANGE * FLAT_RANGE + FLAT_RANGE / 2)).or_default() += 1;
+    }
+    if let Some((commonest, _)) = counts.into_iter().max_by_key(|(_, count)| *count) {
+        pixels.retain(|pixel| pixel.iter().zip(commonest).any(|(one, other)| one.abs_diff(other) > FLAT_RANGE));
     }
 }

@@ -13,7 +13,8 @@ const BUSINESSES_MAX: usize = 20;
 const TEXT_MAX: usize = 600;
 const DAYS: [&str; 7] = ["mo", "tu", "we", "th", "fr", "sa", "su"];
 /// Below these are other people and places.
-const FOREIGN: &[&str] = &["author", "review", "brand", "manufacturer", "performer", "location", "sponsor", "memberOf"];
+const FOREIGN: &[&str] =
+    &["author", "creator", "review", "brand", "manufacturer", "performer", "location", "sponsor", "memberOf"];
 
 /// Every text is on one line, and empty if the page doesn't give it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -127,6 +128,12 @@ impl<'a> Graph<'a> {
         hours.dedup();
         hours
     }
+}
+
+/// The types of all objects but other people's, the outermost first.
+pub(crate) fn types(blocks: &[Value]) -> Vec<&str> {
+    let objects = Graph::new(blocks).objects.into_iter();
+    objects.filter_map(|object| object.get("@type")).flat_map(each).filter_map(Value::as_str).collect()
 }
 
 fn each(value: &Value) -> &[Value] {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use domain::id::{AccountId, PersonaId};
+use domain::looks::Look;
 use domain::queue::Slot;
 use serde::{Deserialize, Serialize};
 
@@ -128,7 +129,8 @@ pub struct SkippedPage {
 
 /// Saves a proposal: the persona with its brand, facts, photos, audience, feed and queue. Repeating it adds nothing twice.
 ///
-/// A brand without fonts also gets those of the site, if they are installed.
+/// A brand without fonts also gets those of the site, if they are installed. A persona without a look gets the one that
+/// `find_website_fonts` suggests, and `save_look` changes it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AcceptPersona {
@@ -144,7 +146,7 @@ pub struct PersonaAccepted {
     pub undo: Vec<u64>,
 }
 
-/// Reads the names of a website's fonts. It stores nothing.
+/// Reads the names of a website's fonts, and suggests a look. It stores nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FindWebsiteFonts {
@@ -158,6 +160,9 @@ pub struct FindWebsiteFonts {
 pub struct WebsiteFonts {
     pub headline: String,
     pub text: String,
+    /// The look that suits the site's headings, its kind of business and its colours.
+    #[serde(default)]
+    pub look: Look,
 }
 
 /// Why a website or one of its pages can't be read. It is the `problem` of [`BadInput::Website`].

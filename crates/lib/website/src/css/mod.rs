@@ -14,6 +14,8 @@ use self::selector::{Budget, Key, Selector};
 pub(crate) use self::sheet::Sheet;
 use crate::dom::Dom;
 
+/// The property that has the image of an element's `::before` or `::after`.
+pub(crate) const BACKDROP: &str = "backdrop-image";
 /// The steps that matching may take for each node. Rules that are left over aren't applied.
 const STEPS_PER_NODE: usize = 400;
 const STEPS_MIN: usize = 200_000;
@@ -89,6 +91,11 @@ pub(crate) fn apply(dom: &mut Dom, sheets: &[&Sheet], base: &Url) {
 /// An element's own value for a property, with its variables filled in. `None` if it has none, or a variable is missing.
 pub(crate) fn value(dom: &Dom, at: usize, name: &str) -> Option<String> {
     filled(dom, at, dom.node(at).style.get(name))
+}
+
+/// The value that a text gets from the nearest element that sets one.
+pub(crate) fn inherited(dom: &Dom, at: usize, name: &str) -> Option<String> {
+    dom.ancestors(at).filter_map(|(at, _)| value(dom, at, name)).find(|value| value != "inherit" && value != "unset")
 }
 
 pub(crate) fn filled(dom: &Dom, at: usize, value: &str) -> Option<String> {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use url::Url;
 
 use super::selector::Selector;
-use super::{Declaration, pieces, pixels, urls};
+use super::{BACKDROP, Declaration, pieces, pixels, urls};
 use crate::links::resolve;
 
 /// The window that media queries are asked about, in pixels.
@@ -22,6 +22,8 @@ const KEPT: &[&str] = &[
     "flex-direction",
     "font-weight",
     "font-size",
+    "letter-spacing",
+    "text-transform",
     "text-decoration",
     "color",
     "background-color",
@@ -50,6 +52,18 @@ pub(super) struct Rule {
     pub declarations: Vec<Rc<Declaration>>,
 }
 
+impl Rule {
+    /// Gives an element the image of its `::before` or `::after`, which is how a photo is dimmed behind a headline.
+    fn for_backdrop(selectors: &str, declarations: &[Rc<Declaration>]) -> Option<Self> {
+        let image = declarations.iter().rfind(|one| &*one.name == "background-image" && one.value != "none")?;
+        let owners = pieces(selectors, b",")
+            .filter_map(|(selector, _)| selector.strip_suffix(":before").or_else(|| selector.strip_suffix(":after")));
+        let selectors = owners.flat_map(|owner| Selector::list(owner.trim_end_matches(':'))).collect();
+        let backdrop = Declaration { name: BACKDROP.into(), value: image.value.clone(), is_important: false };
+        Some(Self { selectors, declarations: vec![Rc::new(backdrop)] })
+    }
+}
+
 #[derive(Debug, Default)]
 pub(crate) struct Sheet {
     pub(super) rules: Vec<Rule>,
@@ -74,6 +88,7 @@ impl Sheet {
                     if let Some((selectors, declarations)) = open.take_if(|_| separator != b';')
                         && !declarations.is_empty()
                     {
+                        sheet.rules.extend(Rule::for_backdrop(selectors, &declarations));
                         sheet.rules.push(Rule { selectors: Selector::list(selectors), declarations });
                     }
                 }

@@ -5,7 +5,7 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use serde_json::{Value, json};
 use website::structured::{Business, Labels};
-use website::{Manifest, Robots, colours, images, links, logo, profile, svg, topics};
+use website::{Manifest, Robots, colours, images, links, logo, looks, profile, svg, topics};
 
 use crate::{page, url};
 
@@ -17,10 +17,11 @@ fn made_of(pieces: &'static str) -> impl Strategy<Value = String> {
 
 const HTML: &str = "<div>¦</div>¦<p>¦<h2>¦</h3>¦<a href='¦<img src='¦' srcset='¦'>¦<title>¦</title>¦<base href='¦<nav>¦<li>¦<table>¦\
     <td>¦<form>¦<figure>¦<script>¦</script>¦javascript:x¦file:///x¦//a:b@x/¦/menu.pdf¦a.jpg 2x,¦logo.png¦Rye bread ¦\u{202e}¦&#0;¦ä | ¦\
-    <blockquote>¦<div class=testimonial>¦“¦” – ¦★★★★★¦£4¦02¦<br>¦<b>¦…¦(click)¦<footer>¦<svg class=logo>¦<noscript>¦<p hidden>";
+    <blockquote>¦<div class=testimonial>¦“¦” – ¦★★★★★¦£4¦02¦<br>¦<b>¦…¦(click)¦<footer>¦<svg class=logo>¦<noscript>¦<p hidden>¦\
+    © 2027 ¦«¦»¦@¦<p data-x='¦-9x9.jpg?w=9";
 
 const CSS: &str = "p{color:¦a{background:¦--brand:¦var(--brand)¦var(¦#¦a3¦f¦rgb(¦oklch(¦9,¦50% ¦1e99¦)¦;¦{¦}¦.a¦ > ¦:not(¦[¦]¦\\¦\
-    /*¦@media (min-width:¦@import ¦url(¦\"¦ä¦!important";
+    /*¦@media (min-width:¦@import ¦url(¦\"¦ä¦!important¦::before¦h1{font:¦letter-spacing:";
 const SVG: &str = "<g id=a>¦</g>¦<use href=#a />¦<rect width=1e9 height='1' ¦<path d='M0 0L9 1e30z' ¦mask='url(#a)' ¦/>¦<mask id=a>¦\
     <symbol id=a>¦<svg>¦transform='scale(0)' ¦<style>¦*{fill:url(#a)}¦<linearGradient id=a href=#a>";
 
@@ -81,6 +82,7 @@ proptest! {
         prop_assert!(!texts.concat().contains(['\u{202e}', '\0']), "{:?}", texts);
         let photos = images::photos(&pages, &[]).into_iter().map(|photo| photo.url);
         let linked = links::worth_reading(&pages, &[]).into_iter().map(|link| link.url);
+        let photos = photos.flat_map(|url| looks::original(&url).into_iter().chain([url]));
         for url in photos.chain(linked).chain(logo::candidates(&pages[0], &business, &Manifest::default())) {
             prop_assert!((url.scheme().starts_with("http") || svg::embedded(url.as_str()).is_some()) && url.username().is_empty(), "{}", url);
         }
@@ -96,7 +98,8 @@ proptest! {
 
     #[test]
     fn any_css_gives_valid_colours(css in made_of(CSS)) {
-        let pages = [page("/", &format!("<style>{css}</style><p class=a>Rye <a href=/ style='{css}'>bread</a>"))];
+        let pages = [page("/", &format!("<style>{css}</style><h1>Mill</h1><p class=a>Rye <a href=/ style='{css}'>bread</a>"))];
+        looks::suggest(&pages[0]);
         let brand = colours::of_site(&pages, &Manifest::default(), None);
         prop_assert!(brand.len() <= 3 && brand.iter().all(|colour| colours::parse(colour).is_some() && colour.len() == 7));
     }

@@ -50,6 +50,30 @@ fn the_logos_colour_comes_before_that_of_many_links() {
 }
 
 #[test]
+fn a_colour_that_the_logo_confirms_comes_before_a_more_frequent_one() {
+    let buttons = "<a class=btn href=/order>Order</a>".repeat(9);
+    let pages = [page("/", &format!("<style>.btn{{background:#33a}} h1{{color:#a33}}</style>{BODY}{buttons}"))];
+    let logo = drawn(&square("<path d='M0 0h5v9H0z' fill='#a33'/><path d='M5 0h4v9H5z' fill='#3a3'/>"));
+    assert_eq!(colours::of_site(&pages, &Manifest::default(), logo.as_ref())[..2], ["#aa3333", "#3333aa"]);
+}
+
+#[test]
+fn a_site_in_black_and_white_is_black_unless_its_logo_has_a_colour() {
+    let red = drawn(&square("<circle cx='5' cy='5' r='4' fill='#a33'/>"));
+    for (css, logo, expected) in [
+        ("h1{color:#121212} .btn{background:#121212;color:#fff}", None, &["#121212"][..]),
+        (".btn{background:#000} p a{color:#c00}", None, &["#000000", "#cc0000"]),
+        ("h1{color:#111} .btn{background:#c00}", None, &["#cc0000"]),
+        ("h1{color:#111} .btn{background:#0d6efd}", red.as_ref(), &["#aa3333"]),
+        (".btn{background:#dc3545}", red.as_ref(), &["#aa3333"]),
+        ("p{color:#111}", None, &[]),
+    ] {
+        let pages = [page("/", &format!("<style>{css}</style>{BODY}"))];
+        assert_eq!(colours::of_site(&pages, &Manifest::default(), logo), expected, "{css}");
+    }
+}
+
+#[test]
 #[expect(deprecated, reason = "it was released")]
 fn colours_are_still_found_in_style_sheets_alone() {
     let brand = |css: &str| colours::brand(&["#ffffff"], [css].into_iter(), None);

@@ -3,7 +3,10 @@
 
 mod any_input;
 mod brand;
+mod looks;
+mod name;
 mod pages;
+mod photos;
 mod robots;
 mod structured;
 mod text;

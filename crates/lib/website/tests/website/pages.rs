@@ -70,9 +70,9 @@ fn a_site_in_a_folder_of_a_shared_host_stays_in_it() {
 fn the_real_file_is_found_behind_a_lazy_or_small_image() {
     for (html, file) in [
         (r#"<img src="data:image/gif;base64,R0" data-lazy-src="/a.jpg">"#, "/a.jpg"),
-        (r#"<img src="/s.jpg" srcset="/s.jpg 300w,/m,1.jpg 1500w, /l.jpg 2500w">"#, "/m,1.jpg"),
+        (r#"<img src="/s.jpg" srcset="/s.jpg 300w,/m,1.jpg 2100w, /l.jpg 4000w">"#, "/m,1.jpg"),
         (r#"<img srcset="/one.jpg, /two.jpg 2x">"#, "/two.jpg"),
-        (r#"<img data-src="//cdn.example/a_{width}x.jpg">"#, "https://cdn.example/a_1200x.jpg"),
+        (r#"<img data-src="//cdn.example/a_{width}x.jpg">"#, "https://cdn.example/a_2048x.jpg"),
         (r#"<img src="/wp-content/uploads/rye-150x150.jpg">"#, "/wp-content/uploads/rye.jpg"),
         (r#"<img><noscript>Turn on scripts<img src="/a.jpg"></noscript>"#, "/a.jpg"),
         (r#"<picture><source srcset="/a.avif"><source srcset="/a.webp 800w"><img src="data:,"></picture>"#, "/a.webp"),
@@ -80,11 +80,25 @@ fn the_real_file_is_found_behind_a_lazy_or_small_image() {
             r#"<style>.hero { background: url(a.jpg) } .unused { background: url(b.jpg) }</style><p class=hero></p>"#,
             "/a.jpg",
         ),
+        (r#"<img src="/s.jpg" srcset="/s.jpg 300w, /m.jpg 1200w, /l.jpg 1800w">"#, "/l.jpg"),
+        (
+            r#"<picture><source media="(max-width: 600px)" srcset="/s.jpg"><source srcset="/l.jpg"><img src="/m.jpg">"#,
+            "/l.jpg",
+        ),
+        (r#"<img src="/blank.gif" data-echo="/a.jpg">"#, "/a.jpg"),
+        (r#"<img src="/s.jpg" data-large_image="/l.jpg">"#, "/l.jpg"),
+        (r#"<div data-original="/a.jpg"></div>"#, "/a.jpg"),
+        (
+            r#"<style>.hero::before { background: url(a.jpg) } .hero { background: #000 }</style><p class=hero></p>"#,
+            "/a.jpg",
+        ),
+        (r#"<div style="--cover: url(/a.jpg)"></div>"#, "/a.jpg"),
+        (r#"<a href="/large.jpg"><span style="background: url(/thumb.jpg)"></span></a>"#, "/large.jpg"),
         (r#"<a href="/large.jpg"><img src="/thumb.jpg"></a>"#, "/large.jpg"),
         (r#"<div style="background-image: url('/cover.webp')"></div>"#, "/cover.webp"),
         (
             r#"<img src="https://static.wixstatic.com/media/a~mv2.jpg/v1/fill/w_147,h_98,blur_2,enc_avif/b.jpg">"#,
-            "https://static.wixstatic.com/media/a~mv2.jpg/v1/fit/w_1600,h_1600/a~mv2.jpg",
+            "https://static.wixstatic.com/media/a~mv2.jpg/v1/fit/w_2048,h_2048/a~mv2.jpg",
         ),
     ] {
         let decoration = r#"<img src="/t" width="1"><img src="/icon-phone.png"><img src="/shape.svg">"#;

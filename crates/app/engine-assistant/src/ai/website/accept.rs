@@ -10,9 +10,11 @@ use domain::document::brand::Brand;
 use domain::document::fact::{Fact, FactKind};
 use domain::document::headline_font::HeadlineFont;
 use domain::document::persona_brand::PersonaBrand;
+use domain::document::persona_look::PersonaLook;
 use domain::document::website::{Website, WebsitePhoto};
 use domain::document::{Body, Change, FieldError, Problem, Write, field};
 use domain::id::{AccountId, DocumentId, MediaId, PersonaId, QueueId};
+use domain::looks::Look;
 use domain::media::{Media, named_for};
 use domain::owners::Owners;
 use domain::people::{Persona, PersonaColor, PersonaText};
@@ -64,6 +66,7 @@ async fn accept_persona(call: &Call, AcceptPersona { proposal }: AcceptPersona) 
     Box::pin(saving.audience()).await?;
     Box::pin(saving.queue()).await?;
     Box::pin(saving.pictures(&files)).await?;
+    Box::pin(saving.look(fonts.look)).await?;
     Box::pin(saving.fonts(fonts)).await?;
     drop(alone);
     Box::pin(collect(call, &accounts)).await;
@@ -290,8 +293,18 @@ impl Saving<'_> {
         self.mutate(Mutation::AddQueue { queue: QueueId::new(engine.fresh_id()?), text }).await
     }
 
-    /// Fonts that people chose stay.
+    /// A look that people chose stays.
+    async fn look(&mut self, suggested: Look) -> Result<(), ApiError> {
+        let blank = PersonaLook { persona: Some(self.persona), look: None };
+        let unless_set = |old: PersonaLook| PersonaLook { look: old.look.or(Some(suggested)), ..old };
+        self.put(PersonaLook::id_of(self.persona), blank, unless_set).await
+    }
+
+    /// Fonts that people chose stay. A font for text isn't saved alone, because it would also replace the look's headlines.
     async fn fonts(&mut self, WebsiteFonts { headline, text, .. }: WebsiteFonts) -> Result<(), ApiError> {
+        if headline.is_empty() {
+            return Ok(());
+        }
         let (engine, persona) = (&*self.call.engine, self.persona);
         let (brand, font) = (PersonaBrand::id_of(persona), HeadlineFont::id_of(persona));
         if engine.document::<PersonaBrand>(brand).await?.is_some_and(|brand| !brand.text.font.is_empty()) {

@@ -72,8 +72,12 @@ impl<'a> Reader<'a> {
     pub async fn get(&self, url: &Url, wanted: Wanted) -> Result<File, WebsiteProblem> {
         self.job.report(|progress| progress.text = url.to_string());
         let file = self.visit.get(url, wanted).await;
-        self.job.report(|progress| progress.done = (progress.done + 1).min(progress.total));
+        self.advance();
         file
+    }
+
+    pub fn advance(&self) {
+        self.job.report(|progress| progress.done = (progress.done + 1).min(progress.total));
     }
 
     async fn home(&self, url: &Url) -> Result<Page, WebsiteProblem> {

@@ -1,10 +1,11 @@
-//! A website's fonts. Only their names are read, because licences rarely allow copying the files.
+//! A website's fonts, and the look that suits it. Only the fonts' names are read, because licences rarely allow copying the files.
 
 use std::time::Duration;
 
 use contract::ApiError;
 use contract::website::{FindWebsiteFonts, WebsiteFonts, WebsiteProblem};
 use domain::document::headline_font::HeadlineFont;
+use domain::looks::Look;
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
@@ -24,6 +25,7 @@ async fn read(engine: &Engine, url: &str, keeps_missing: bool) -> Result<Website
     let sheets = reader.style_sheets(&pages).await;
     blocking(move || {
         website::site::refine(&mut pages, &sheets, &|_| None);
+        let look = pages.first().and_then(website::looks::suggest);
         let found = pages.pop().map(|home| home.fonts).unwrap_or_default();
         let installed = engine_cards::font_families();
         let key = |name: &str| name.replace([' ', '-'], "").to_lowercase();
@@ -34,12 +36,23 @@ async fn read(engine: &Engine, url: &str, keeps_missing: bool) -> Result<Website
         let mut fonts = WebsiteFonts::default();
         (fonts.headline, fonts.text) =
             (spelled(&found.headline, Some(HeadlineFont::BUNDLED)), spelled(&found.text, None));
+        fonts.look = look.map(stored_look).unwrap_or_default();
         fonts
     })
     .await
 }
 
-/// Those that this computer has. None if the site can't be read.
+fn stored_look(look: website::looks::Look) -> Look {
+    match look {
+        website::looks::Look::Poster => Look::Poster,
+        website::looks::Look::Editorial => Look::Editorial,
+        website::looks::Look::Soft => Look::Soft,
+        website::looks::Look::Classic => Look::Classic,
+        website::looks::Look::Clean => Look::Clean,
+    }
+}
+
+/// Those that this computer has. None, and the default look, if the site can't be read.
 pub(super) async fn installed(engine: &Engine, url: &str) -> WebsiteFonts {
     let reading = tokio::time::timeout(PATIENCE, Box::pin(read(engine, url, false)));
     reading.await.ok().and_then(Result::ok).unwrap_or_default()

@@ -17,11 +17,14 @@ use super::crawl::Reader;
 use super::fetch::{AT_ONCE, File, Wanted, together};
 
 /// The most images that are downloaded to find the photos.
-pub(super) const CANDIDATES_MAX: usize = 24;
-const PREVIEW_SIDE: u32 = 320;
+pub(super) const CANDIDATES_MAX: usize = 36;
+/// A photo with fewer pixels can't fill a card, so it only takes a place that no larger one needs.
+const LARGE_PIXELS: u64 = 400_000;
 
 #[derive(Debug)]
 pub(super) struct Seen {
+    /// Where it was found, which may be the original of the file that was asked for.
+    pub url: Url,
     pub picture: Picture,
     /// A `data:` URL.
     pub preview: String,
@@ -44,34 +47,40 @@ pub(super) async fn decode(call: &Call, file: File) -> Option<Taken> {
     blocking(take).await.ok()?
 }
 
-/// `None` if it is no image.
+/// `None` if it is no image. The full size of a reduced copy is tried first.
 async fn load(call: &Call, reader: &Reader<'_>, url: &Url) -> Result<Option<Seen>, WebsiteProblem> {
-    let file = match embedded(url.as_str()) {
-        Some(file) => file,
-        None => reader.get(url, Wanted::IMAGE).await?,
-    };
-    Ok(look_at(call, file).await)
+    if let Some(file) = embedded(url.as_str()) {
+        return Ok(look_at(call, url.clone(), file).await);
+    }
+    if let Some(original) = website::looks::original(url)
+        && let Ok(file) = reader.visit.get(&original, Wanted::IMAGE).await
+        && let Some(seen) = look_at(call, original, file).await
+    {
+        reader.advance();
+        return Ok(Some(seen));
+    }
+    Ok(look_at(call, url.clone(), reader.get(url, Wanted::IMAGE).await?).await)
 }
 
-async fn look_at(call: &Call, file: File) -> Option<Seen> {
+async fn look_at(call: &Call, url: Url, file: File) -> Option<Seen> {
     let taken = decode(call, file).await.filter(|taken| taken.media.frames == 1)?;
     let seen = move || {
-        let small = images::thumbnail(&taken.preview, PREVIEW_SIDE).ok()?;
-        let kind = if small.starts_with(b"\xff\xd8") { "jpeg" } else { "png" };
+        let kind = if taken.preview.starts_with(b"\xff\xd8") { "jpeg" } else { "png" };
         Some(Seen {
-            picture: Picture::new(&small, taken.media.width, taken.media.height)?,
-            preview: format!("data:image/{kind};base64,{}", BASE64.encode(&small)),
+            url,
+            picture: Picture::new(&taken.preview, taken.media.width, taken.media.height)?,
+            preview: format!("data:image/{kind};base64,{}", BASE64.encode(&taken.preview)),
             fits_brand: Brand::fits(&taken.media),
         })
     };
     blocking(seen).await.ok()?
 }
 
-pub(super) async fn logo(call: &Call, reader: &Reader<'_>, candidates: Vec<Url>) -> Option<(Url, Seen)> {
+pub(super) async fn logo(call: &Call, reader: &Reader<'_>, candidates: Vec<Url>) -> Option<Seen> {
     for url in candidates {
         let seen = load(call, reader, &url).await.ok().flatten();
         if let Some(seen) = seen.filter(|seen| seen.fits_brand && seen.picture.is_logo()) {
-            return Some((url, seen));
+            return Some(seen);
         }
     }
     None
@@ -89,8 +98,9 @@ pub(super) async fn photos(
     candidates.truncate(CANDIDATES_MAX);
     let mut photos: Vec<(ProposedPhoto, Seen)> = Vec::new();
     let mut untold = vec![WebsiteProblem::Robots, WebsiteProblem::Blocked];
+    let is_large = |seen: &Seen| seen.picture.pixels() >= LARGE_PIXELS;
     for batch in candidates.chunks(AT_ONCE) {
-        if photos.len() >= PersonaProposal::PHOTOS_MAX {
+        if photos.iter().filter(|(_, seen)| is_large(seen)).count() >= PersonaProposal::PHOTOS_MAX {
             break;
         }
         let looks = batch.iter().map(|image| load(call, reader, &image.url).boxed()).collect();
@@ -104,24 +114,26 @@ pub(super) async fn photos(
             match photos.iter_mut().find(|(_, known)| known.picture.is_same(&seen.picture)) {
                 Some((photo, known)) => {
                     if photo.alt.is_empty() && !image.alt.is_empty() {
-                        *photo = ProposedPhoto { url: photo.url.clone(), ..proposed(image) };
+                        *photo = proposed(image, &known.url);
                     }
                     if known.picture.pixels() < seen.picture.pixels() {
-                        (photo.url, *known) = (image.url.to_string(), seen);
+                        photo.url = seen.url.to_string();
+                        *known = seen;
                     }
                 }
                 None if logo.is_some_and(|logo| logo.is_same(&seen.picture)) => {}
-                None => photos.push((proposed(image), seen)),
+                None => photos.push((proposed(image, &seen.url), seen)),
             }
         }
     }
+    photos.sort_by_key(|(_, seen)| !is_large(seen));
     photos.truncate(PersonaProposal::PHOTOS_MAX);
     photos
 }
 
-fn proposed(image: &Image) -> ProposedPhoto {
+fn proposed(image: &Image, file: &Url) -> ProposedPhoto {
     ProposedPhoto {
-        url: image.url.to_string(),
+        url: file.to_string(),
         alt: if image.alt.is_empty() { image.heading.clone() } else { image.alt.clone() },
         page: image.page.to_string(),
         context: image.context.clone(),

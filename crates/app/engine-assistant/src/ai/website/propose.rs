@@ -101,15 +101,15 @@ async fn from_site<'a>(call: &'a Call, job: &'a Job<'a>, url: &Url) -> Result<Pe
     let candidates = website::images::photos(&site.pages, &[]);
     job.report(|progress| progress.total = progress.done + 1 + candidates.len().min(pictures::CANDIDATES_MAX) as u64);
     let logo = pictures::logo(call, &reader, logos).await;
-    let picture = logo.as_ref().map(|(_, seen)| &seen.picture);
+    let picture = logo.as_ref().map(|seen| &seen.picture);
     proposed.proposal.colours = colours::of_site(&site.pages, &site.manifest, picture);
     for (photo, seen) in pictures::photos(call, &reader, candidates, picture, &mut proposed.skipped).await {
         proposed.previews.insert(photo.url.clone(), seen.preview);
         proposed.proposal.photos.push(photo);
     }
-    if let Some((url, seen)) = logo {
-        proposed.previews.insert(url.to_string(), seen.preview);
-        proposed.proposal.logo = Some(url.into());
+    if let Some(seen) = logo {
+        proposed.previews.insert(seen.url.to_string(), seen.preview);
+        proposed.proposal.logo = Some(seen.url.into());
     }
     Ok(proposed)
 }

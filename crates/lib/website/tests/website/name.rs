@@ -1,0 +1,93 @@
+//! The business's name, in languages for which there are no word lists, and without a domain.
+
+use url::Url;
+use website::structured::Business;
+use website::{Page, looks, profile};
+
+/// Each page is its title and its body. The first is the home page.
+fn name(pages: &[(&str, &str)]) -> String {
+    let read = |(number, (title, body)): (usize, &(&str, &str))| {
+        let path = if number == 0 { String::new() } else { format!("{number}.html") };
+        let url = Url::parse(&format!("http://127.0.0.1:8000/{path}")).unwrap();
+        Page::read(&format!("<title>{title}</title>{body}"), &url)
+    };
+    profile::name(&pages.iter().enumerate().map(read).collect::<Vec<_>>(), &Business::default())
+}
+
+#[test]
+fn a_title_that_the_menu_has_as_a_label_is_a_pages_name() {
+    for menu in [
+        "<ul><li><a href=/>Etusivu</a><li><a href=/1.html>Hinnasto</a></ul>",
+        "<ul><li class=active>Etusivu<li><a href=/1.html>Hinnasto</a></ul>",
+        "<nav><a href=/>Etusivu</a> <a href=/1.html>Hinnasto</a></nav>",
+    ] {
+        let body = format!("{menu}<h1>Etusivu</h1><p>Leivomme ruisleipää joka aamu.<footer>© 2027 Kivimylly</footer>");
+        assert_eq!(name(&[("Etusivu", &body)]), "Kivimylly", "{menu}");
+    }
+}
+
+#[test]
+fn a_name_in_the_menu_stays_if_the_site_confirms_it() {
+    let body = "<nav><a href=/>Kivimylly</a> <a href=/1.html>Hinnasto</a></nav><h1>Tuoretta Leipää</h1>";
+    assert_eq!(name(&[("Kivimylly", body), ("Hinnasto | Kivimylly", "")]), "Kivimylly");
+}
+
+#[test]
+fn a_short_title_that_nothing_repeats_loses_to_the_copyrights_holder() {
+    let body = "<p>У пекарні «Старий млин» хліб печуть щоранку, на заквасці.</p><p>© ТОВ «СТАРИЙ МЛИН» 2027</p>";
+    assert_eq!(name(&[("Головна", body)]), "Старий млин");
+    assert_eq!(name(&[("golovna", "<p>© 2027</p><p>«Старий млин»</p><p>Сайт: Піксель</p>")]), "Старий млин");
+    assert_eq!(name(&[("ホーム", "<p>石臼ベーカリー © 2027</p>")]), "石臼ベーカリー");
+}
+
+#[test]
+fn the_designers_credit_is_not_the_name() {
+    for footer in [
+        "© 2027 Kőmalom<br>Készítette <a href=#>Pixel Műhely</a>",
+        "© 2027 Kőmalom | Készítette: Pixel Műhely",
+        "© 2027 Kőmalom <a href=https://pixel.example/>Pixel Műhely</a>",
+        "Kőmalom © 2027 <a href=https://pixel.example/>Pixel Műhely</a>",
+    ] {
+        let body =
+            format!("<p>Minden reggel friss rozskenyeret sütünk a kemencében, kovásszal.</p><div>{footer}</div>");
+        assert_eq!(name(&[("Kezdőlap", &body)]), "Kőmalom", "{footer}");
+    }
+}
+
+#[test]
+fn a_title_that_every_page_has_doesnt_vote_for_its_slogan() {
+    let page = ("Taş Değirmen | Her sabah taze ekmek", "");
+    assert_eq!(name(&[page; 4]), "Taş Değirmen");
+    assert_eq!(name(&[("Anasayfa", ""), ("Fiyatlar - Değirmen", ""), ("İletişim - Değirmen", "")]), "Değirmen");
+}
+
+#[test]
+fn what_all_titles_start_with_is_the_name_whatever_follows_it() {
+    assert_eq!(
+        name(&[("Młyn Żarno- o nas", ""), ("Młyn Żarno- cennik", ""), ("Młyn Żarno- dojazd", "")]),
+        "Młyn Żarno"
+    );
+}
+
+#[test]
+fn a_word_of_the_name_that_starts_many_others_is_not_the_name() {
+    let body = "<h1>SV Auenfeld - Tennis</h1><p>Tennisplätze, Tennisstunden, Tennisbälle und Tennisschuhe haben wir.";
+    assert_eq!(name(&[("Tennis Auenfeld", body)]), "Tennis Auenfeld");
+}
+
+#[test]
+fn an_address_finds_the_name_in_a_title_of_keywords() {
+    for address in [
+        "<a href=mailto:biuro@zarno.example>Napisz</a>",
+        "<a href=https://social.example/zarno><img src=f.png></a>",
+        "<img class=logo src=/zarno-logo.png>",
+    ] {
+        assert_eq!(name(&[("Żarno piekarnia chleb na zakwasie Kraków", address)]), "Żarno", "{address}");
+    }
+}
+
+#[test]
+fn a_legal_form_is_left_out() {
+    let names = ["Stone Wheel GmbH", "Stone Wheel, S.L.", "Stone Wheel"];
+    assert_eq!(names.map(looks::without_legal_form), ["Stone Wheel"; 3]);
+}

@@ -1,0 +1,64 @@
+//! Which photos are proposed, and in which size.
+
+use std::io::Cursor;
+
+use image::{ImageFormat, Rgb, RgbImage, imageops};
+use website::picture::Picture;
+use website::{images, looks};
+
+use crate::{page, url};
+
+fn picture(image: &RgbImage) -> Picture {
+    let mut file = Cursor::new(Vec::new());
+    image.write_to(&mut file, ImageFormat::Png).unwrap();
+    Picture::new(file.get_ref(), image.width(), image.height()).unwrap()
+}
+
+/// Soft waves of colour, which differ with the phase.
+fn waves(x: u32, y: u32, phase: f32) -> Rgb<u8> {
+    let wave = |position: u32, length: f32| (128.0 + 110.0 * (position as f32 / length + phase).sin()) as u8;
+    Rgb([wave(x, 70.0), wave(y, 50.0), wave(x + y, 90.0)])
+}
+
+#[test]
+fn each_page_gives_photos_whether_they_are_described_or_not() {
+    let samples: String =
+        (0..20).map(|n| format!("<div><img src=sample{n}.jpg><h3>Frame</h3><p>£8</p></div>")).collect();
+    let gallery: String = (0..5).map(|n| format!("<img src=painting{n}.jpg>")).collect();
+    let home = "<meta property=og:image content=/preview.jpg>";
+    let photos = images::photos(&[page("/", home), page("/prices", &samples), page("/gallery", &gallery)], &[]);
+    assert_eq!(photos.iter().take(10).filter(|photo| photo.page == url("/gallery")).count(), 5);
+    assert_eq!(photos.last().unwrap().url, url("/preview.jpg"));
+}
+
+#[test]
+fn the_original_of_a_reduced_copy_is_guessed() {
+    for (copy, original) in [
+        ("/rye-768x512.jpg", Some("/rye.jpg")),
+        ("/rye_600x.jpg?v=3", Some("/rye.jpg?v=3")),
+        ("/rye.jpg?v=3&width=400&height=300", Some("/rye.jpg?v=3&width=2048")),
+        ("/rye.jpg?format=500w", Some("/rye.jpg?format=2048w")),
+        ("/rye.jpg?width=3000", None),
+        ("/rye-box.jpg", None),
+    ] {
+        assert_eq!(looks::original(&url(copy)), original.map(url), "{copy}");
+    }
+}
+
+#[test]
+fn a_banner_of_text_is_no_photo_but_a_small_product_on_white_is() {
+    let is_letter = |x: u32, y: u32| (150..250).contains(&y) && x % 40 < 25;
+    let banner = RgbImage::from_fn(600, 400, |x, y| Rgb(if is_letter(x, y) { [255; 3] } else { [160, 20, 20] }));
+    let is_product = |x: u32, y: u32| (220..380).contains(&x) && (130..270).contains(&y);
+    let product =
+        RgbImage::from_fn(600, 400, |x, y| if is_product(x, y) { waves(x * 3, y * 3, 0.0) } else { Rgb([255; 3]) });
+    assert_eq!([banner, product].map(|image| picture(&image).is_photo()), [false, true]);
+}
+
+#[test]
+fn a_square_cut_from_a_photo_is_the_same_photo() {
+    let photo = RgbImage::from_fn(600, 400, |x, y| waves(x, y, 0.0));
+    let square = picture(&imageops::crop_imm(&photo, 100, 0, 400, 400).to_image());
+    assert!(picture(&photo).is_same(&square) && square.is_same(&picture(&photo)));
+    assert!(!picture(&RgbImage::from_fn(600, 400, |x, y| waves(x, y, 1.0))).is_same(&square));
+}
