@@ -24,6 +24,7 @@ struct Case {
     fields: Fields,
     slide: Option<Slide>,
     stress: String,
+    icon: String,
     variation: u16,
     /// 4:5 if empty.
     sizes: Vec<Size>,
@@ -39,7 +40,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         let logo = case.logo.as_ref().map(picture).transpose()?;
         let photo = case.photo.as_ref().map(picture).transpose()?.map(|picture| Photo { picture, full_size: None });
         let brand = &Brand { name: case.name, logo, colors: case.colors, font: Font::Family(case.font) };
-        let design = &Design { stress: case.stress, variation: case.variation, ..Design::default() };
+        let design = &Design { stress: case.stress, icon: case.icon, variation: case.variation, ..Design::default() };
         let template = cards::template(&case.template).ok_or("there is no such template")?;
         let is_wanted = |look: &Look| case.look.is_empty() || format!("{look:?}").eq_ignore_ascii_case(&case.look);
         for look in Look::ALL.into_iter().filter(is_wanted) {

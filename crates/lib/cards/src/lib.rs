@@ -35,6 +35,7 @@ pub use self::color::{CONTRAST_MIN, contrast};
 pub use self::contact_sheet::ContactSheet;
 pub use self::content::words;
 pub use self::logo::Stamp;
+use self::picture::Encoding;
 pub use self::picture::{Encoded, Format, Picture};
 pub use self::points::split_by_point;
 pub use self::split::{SlideText, TooLong, split};
@@ -134,7 +135,7 @@ impl Rendered {
     /// # Errors
     /// `rgb` no longer matches `size`.
     pub fn encode(&self) -> Result<Encoded, Error> {
-        picture::encode(&self.rgb, self.size, self.has_photo)
+        picture::encode(&self.rgb, self.size, if self.has_photo { Encoding::Photo } else { Encoding::Lossless })
     }
 
     /// For networks that refuse PNG.
@@ -142,7 +143,8 @@ impl Rendered {
     /// # Errors
     /// `rgb` no longer matches `size`.
     pub fn jpeg(&self) -> Result<Vec<u8>, Error> {
-        picture::encode(&self.rgb, self.size, true).map(|encoded| encoded.bytes)
+        let encoding = if self.has_photo { Encoding::Photo } else { Encoding::Graphic };
+        picture::encode(&self.rgb, self.size, encoding).map(|encoded| encoded.bytes)
     }
 }
 

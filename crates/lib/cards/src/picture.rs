@@ -5,7 +5,7 @@ use std::sync::{Arc, OnceLock};
 
 use image::codecs::png::{CompressionType, FilterType, PngEncoder};
 use image::{DynamicImage, ExtendedColorType, ImageEncoder, ImageReader, Limits, RgbImage, RgbaImage};
-use jpeg_encoder::{ColorType, SamplingFactor};
+use jpeg_encoder::{ChromaSubsamplingMethod, ColorType, SamplingFactor};
 use subject::Subject;
 
 use crate::color::WHITE;
@@ -159,14 +159,23 @@ impl std::fmt::Debug for Encoded {
     }
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Encoding {
+    Lossless,
+    /// JPEG with all of its colour, since coloured text blurs if that has less resolution.
+    Graphic,
+    /// JPEG with its colour at half the resolution, as networks store photos. It takes two thirds of the time.
+    Photo,
+}
+
 /// The best encoding that is small enough, or the smallest.
-pub fn encode(rgb: &[u8], Size { width, height }: Size, is_lossy: bool) -> Result<Encoded, Error> {
+pub fn encode(rgb: &[u8], Size { width, height }: Size, encoding: Encoding) -> Result<Encoded, Error> {
     if rgb.len() != width as usize * height as usize * 3 {
         return Err(Error::Encode("its pixels don't match its size".to_owned()));
     }
     let failed = |error: &dyn std::error::Error| Error::Encode(error.to_string());
     let mut bytes = Vec::new();
-    if !is_lossy {
+    if encoding == Encoding::Lossless {
         // most rows of a card are like the one above
         let png = PngEncoder::new_with_quality(&mut bytes, CompressionType::Fast, FilterType::Up);
         png.write_image(rgb, width, height, ExtendedColorType::Rgb8).map_err(|error| failed(&error))?;
@@ -178,8 +187,12 @@ pub fn encode(rgb: &[u8], Size { width, height }: Size, is_lossy: bool) -> Resul
     for quality in [90, 80, 65, 50] {
         bytes.clear();
         let mut jpeg = jpeg_encoder::Encoder::new(&mut bytes, quality);
-        // coloured text blurs if its colour has less resolution
-        jpeg.set_sampling_factor(SamplingFactor::R_4_4_4);
+        jpeg.set_sampling_factor(if encoding == Encoding::Photo {
+            SamplingFactor::R_4_2_0
+        } else {
+            SamplingFactor::R_4_4_4
+        });
+        jpeg.set_chroma_subsampling_method(ChromaSubsamplingMethod::Average);
         jpeg.encode(rgb, side(width)?, side(height)?, ColorType::Rgb).map_err(|error| failed(&error))?;
         if bytes.len() <= BYTES_WANTED {
             break;

@@ -24,6 +24,17 @@ const THING_DETAIL: f32 = 0.025;
 const THING_ENCLOSED: f32 = 0.15;
 const THING_MARGIN: f32 = 0.02;
 
+/// The foot of what is kept has at most this share of the interest, and of the photo's height.
+const FOOT_INTEREST: f32 = 0.18;
+const FOOT_HEIGHT: f32 = 0.2;
+
+/// It still has every head.
+pub(crate) fn without_foot(keep: Region, interest: &Interest, faces: &[Face]) -> Region {
+    let chins = faces.iter().filter(|face| face.score > KEPT_ALONE).map(|face| face.head().bottom);
+    let bottom = chins.fold(interest.down(1.0 - FOOT_INTEREST).max(keep.bottom - FOOT_HEIGHT), f32::max);
+    Region { bottom: bottom.min(keep.bottom).max(keep.top), ..keep }
+}
+
 /// Most of the interest, and every head.
 pub(crate) fn in_scene(interest: &Interest, faces: &[Face]) -> Region {
     let best = faces.first().map_or(f32::MIN, |face| face.score);

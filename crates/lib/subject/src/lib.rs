@@ -32,6 +32,7 @@ pub struct Subject {
     /// The photo's width divided by its height.
     ratio: f32,
     keep: Region,
+    core: Region,
     interest: Interest,
     has_people: bool,
     is_cut_out: bool,
@@ -45,6 +46,7 @@ impl Subject {
             return Self {
                 ratio,
                 keep: Region::WHOLE,
+                core: Region::WHOLE,
                 interest: Interest::even(),
                 has_people: false,
                 is_cut_out: false,
@@ -68,12 +70,20 @@ impl Subject {
         } else {
             keep::in_scene(&interest, &faces)
         };
-        Self { ratio, keep, interest, has_people, is_cut_out: is_graphic || (is_on_plain_ground && !has_people) }
+        let is_cut_out = is_graphic || (is_on_plain_ground && !has_people);
+        let has_words = cues.lettering.mean() > CAPTION_LETTERING;
+        let core = if is_cut_out || has_words { keep } else { keep::without_foot(keep, &interest, &faces) };
+        Self { ratio, keep, core, interest, has_people, is_cut_out }
     }
 
     /// What must stay in view and uncovered: all heads with their hair, and the main thing. The whole photo when unsure.
     pub fn keep(&self) -> Region {
         self.keep
+    }
+
+    /// As [`keep`](Self::keep) without its lowest part, such as legs or a table. A panel of words may lie there.
+    pub fn core(&self) -> Region {
+        self.core
     }
 
     /// Whether a face was found. Faces in profile, or without colour, are often missed: [`keep`](Self::keep) allows for that.

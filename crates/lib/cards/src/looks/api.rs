@@ -43,6 +43,8 @@ pub struct Design {
     pub variation: u16,
     /// The headline's words to stress. If it doesn't have them, they are chosen by their place.
     pub stress: String,
+    /// Names of Phosphor icons, with commas between them. The first that exists is the picture of a card without a photo.
+    pub icon: String,
     pub framing: Option<Framing>,
 }
 

@@ -74,7 +74,7 @@ impl Style for Classic {
 
     fn padding(&self, layout: Layout) -> Padding {
         match layout {
-            Layout::Full => Padding { sides: MARGIN + 20.0, near: 52.0, far: 122.0 },
+            Layout::Full => Padding { sides: MARGIN + 20.0, near: 48.0, far: 96.0 },
             Layout::Split => Padding { sides: MARGIN - 20.0, near: 68.0, far: 152.0 },
             Layout::Inset => Padding { sides: MARGIN - 10.0, near: 52.0, far: 172.0 },
         }
@@ -97,29 +97,29 @@ impl Style for Classic {
         let [metal, ..] = tone.art;
         let radius = area.width.min(area.height) * 0.43;
         laurel(sheet, centre(area), radius, metal);
-        (around(centre(area), radius * 1.45, radius * 0.9), tone.stress)
+        (around(centre(area), radius * 1.3, radius * 0.85), legible(tone.stress, tone.ground, 4.6))
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {
         let safe = sheet.safe;
-        let mut tone = sheet.tone;
+        let tone = sheet.tone;
         let mut page = safe.inset(48.0);
         if sheet.composition(2) == 1 && sheet.words.step.is_none() {
+            sheet.surround();
             lattice(sheet);
-            tone = sheet.palette.against(tone);
             page = safe.inset(92.0);
             sheet.fill(notched(page.inset(-20.0), 40.0), tone.ground);
         }
         border(sheet, page, tone);
         let [metal, ..] = tone.art;
         let (x, _) = centre(page);
-        let mut words = between(page.x + 72.0, page.y + 70.0, page.right() - 72.0, page.bottom() - 176.0);
+        let mut words = between(page.x + 72.0, page.y + 70.0, page.right() - 72.0, page.bottom() - 192.0);
         let is_roomy = sheet.need(words.width, 110.0).is_some_and(|need| need < words.height - 260.0);
         if is_roomy && sheet.words.emblem().is_none() && !sheet.words.is_quotation {
             let crest = (x, words.y + 100.0);
             laurel(sheet, crest, 86.0, metal);
             sheet.fill(star(crest, 42.0, 10.0, 4), metal);
-            words = between(words.x, words.y + 220.0, words.right(), words.bottom());
+            words = between(words.x, words.y + 230.0, words.right(), words.bottom());
         }
         sheet.write_alone(words, sheet.manner(tone));
         rule(sheet, (x, page.bottom() - 150.0), metal);

@@ -57,12 +57,10 @@ impl Style for Clean {
         let deep = legible(deep, WHITE, 6.0);
         let ink = oklch(0.25, chroma.min(0.05), main.hue);
         let tint = oklch(0.95, main.chroma.min(0.024), main.hue);
-        // a red's own tint would be pink, and a grey has none
-        let is_red = !(50.0..345.0).contains(&main.hue);
         let bright = match second.filter(|second| second.hue_distance(main) > 30.0) {
             _ if main.is_sunny() => oklch(main.lightness.max(0.78), main.chroma, main.hue),
             Some(second) => oklch(0.86, second.chroma.min(0.13), second.hue),
-            None if is_red || main.is_grey() => oklch(0.9, 0.12, 92.0),
+            None if main.is_red() || main.is_grey() => oklch(0.9, 0.12, 92.0),
             None => oklch(0.88, main.chroma.clamp(0.06, 0.11), main.hue - 12.0),
         };
         let light = |ground, soft| {
@@ -81,7 +79,7 @@ impl Style for Clean {
 
     fn padding(&self, layout: Layout) -> Padding {
         match layout {
-            Layout::Full => Padding { sides: MARGIN + 52.0, near: 44.0, far: 168.0 },
+            Layout::Full => Padding { sides: MARGIN + 44.0, near: 36.0, far: 76.0 },
             Layout::Split => Padding { sides: MARGIN + 24.0, near: 52.0, far: 140.0 },
             Layout::Inset => Padding { sides: MARGIN + 24.0, near: 64.0, far: 140.0 },
         }
@@ -102,8 +100,8 @@ impl Style for Clean {
     }
 
     fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb) {
-        sheet.fill(rounded(area, RADIUS), tone.patch);
-        (around(centre(area), area.width * 0.78, area.height * 0.56), tone.on_patch)
+        sheet.fill(rounded(area, if area.width > area.height { RADIUS } else { area.height }), tone.patch);
+        (around(centre(area), area.width * 0.7, area.height * 0.47), tone.on_patch)
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {
@@ -113,32 +111,30 @@ impl Style for Clean {
         let is_spoken = sheet.words.is_question || sheet.words.is_quotation;
         let tile = between(MARGIN, safe.y + MARGIN, safe.width - MARGIN, strip.y - if is_spoken { 72.0 } else { 32.0 });
         if is_spoken || (sheet.composition(2) == 1 && sheet.slide.is_none()) {
-            let inner = sheet.palette.against(tone);
+            sheet.surround();
             let x = tile.right() - 130.0;
             let y = tile.bottom() - 1.0;
-            sheet.fill(rounded(tile, RADIUS + 12.0), inner.ground);
-            sheet.fill(polygon([(x - 130.0, y), (x, y), (x, y + 80.0)]).filter(|_| is_spoken), inner.ground);
-            sheet.write_alone(tile.inset(60.0), sheet.manner(inner));
+            sheet.fill(rounded(tile, RADIUS + 12.0), tone.ground);
+            sheet.fill(polygon([(x - 130.0, y), (x, y), (x, y + 80.0)]).filter(|_| is_spoken), tone.ground);
+            sheet.write_alone(tile.inset(60.0), sheet.manner(tone));
         } else {
             rings(sheet);
             sheet.write_alone(between(strip.x, tile.y + 32.0, strip.right(), tile.bottom()), sheet.manner(tone));
         }
-        sheet.footer(strip, tone);
+        sheet.footer(strip, sheet.tone);
     }
 
     fn with_photo(&self, sheet: &mut Sheet<'_>, plan: &Plan<'_>) {
         let tone = sheet.tone;
-        let (words, mut strip) = plan.divided(self.padding(plan.layout));
+        let (words, strip) = plan.divided(self.padding(plan.layout));
         let frame = plan.frame;
         match plan.layout {
             Layout::Full => {
                 sheet.photo(plan, 0.0);
-                let outwards = if plan.side == Side::Top { 40.0 } else { 0.0 };
-                let panel = plan.panel;
-                let tile =
-                    between(words.x - 52.0, panel.y + outwards, words.right() + 52.0, panel.bottom() + outwards - 40.0);
-                sheet.fill(rounded(tile, RADIUS), tone.ground);
-                strip = Area { y: strip.y + outwards, height: strip.height - 40.0, ..strip };
+                let tile = around(centre(words), words.width + 88.0, words.height + 72.0);
+                sheet.fill(rounded(tile, RADIUS - 8.0), tone.ground);
+                sheet.write(words, sheet.manner(tone));
+                return sheet.swipe((tile.right() - 20.0, tile.bottom() - 14.0), tone);
             }
             Layout::Split => {
                 sheet.photo(plan, 0.0);

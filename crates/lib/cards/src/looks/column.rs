@@ -6,7 +6,7 @@ use super::headline::{Fit, Tape};
 use super::palette::Tone;
 use super::shapes::{line, moved, rectangle};
 use super::style::{Row, Style};
-use super::words::Words;
+use super::words::{Emblem, Words};
 use crate::scene::Area;
 
 /// Sizes of running text, from the most generous down.
@@ -68,7 +68,13 @@ impl Column<'_> {
     pub fn need(&mut self, headline_size: f32) -> Option<f32> {
         let rest = self.rest(TEXT_BY_PHOTO, LINES_MAX);
         let Some(headline) = &self.words.headline else { return Some(rest.height()) };
-        let fit = headline.fit(self.width, f32::MAX, headline_size);
+        let style = self.style.headlines();
+        let line = 1.08 * (style.ascent + style.descent) * headline_size;
+        let fit_in = |lines: f32| headline.fit(self.width, lines * line, headline_size);
+        let mut lowest = [2.0, 3.0, 4.0].into_iter().map(fit_in);
+        let fit = lowest
+            .find(|fit| !fit.is_cut && fit.size() >= 0.8 * headline_size)
+            .unwrap_or_else(|| fit_in(LINES_MAX as f32));
         (!fit.is_cut && fit.size() >= 0.62 * headline_size).then(|| rest.height() + fit.height())
     }
 
@@ -120,15 +126,15 @@ impl Column<'_> {
         let gap = if self.manner.tape.is_some() { 0.0 } else { size * 0.42 };
         let text_size = size * self.setter.text_scale;
         let small = (0.74 * size).max(30.0);
-        let emblem = words.emblem().filter(|_| self.manner.has_emblem).map(|(field, _)| field);
+        let emblem = words.emblem().filter(|_| self.manner.has_emblem);
         let big = Pen::new(Role::Headline, size * 2.6, tone.stress);
 
         let mut above = Block::default();
-        if let Some(step) = words.step.filter(|_| emblem.is_none()) {
-            above.append(gap, self.single(&format!("{step:02}"), Pen::new(Role::Stress, size * 1.5, tone.stress)));
+        if let Some(step) = words.step.filter(|_| !matches!(emblem, Some(Emblem::Step(_)))) {
+            above.append(gap, self.single(&format!("{step:02}"), Pen::new(Role::Stress, size * 1.8, tone.stress)));
         }
         self.field(&mut rest, &mut above, Pen::new(Role::Label, small, tone.ink).of("label"), gap);
-        if emblem != Some(Some("figure")) {
+        if !matches!(emblem, Some(Emblem::Figure(_))) {
             self.amount(&mut rest, &mut above, big.of("figure"), gap);
         }
 
@@ -137,7 +143,7 @@ impl Column<'_> {
             let pen = Pen::new(Role::Body, text_size, tone.ink).of("old_price");
             below.append(gap, self.struck(&mut rest, old_price, pen));
         }
-        if emblem != Some(Some("price")) {
+        if !matches!(emblem, Some(Emblem::Price(_))) {
             self.amount(&mut rest, &mut below, big.of("price"), gap);
         }
         self.chip(&mut rest, &mut below, Pen::new(Role::Strong, text_size, tone.on_patch).of("date"), gap);

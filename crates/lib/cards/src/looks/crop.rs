@@ -16,6 +16,7 @@ const ZOOMS: [f32; 3] = [1.0, 1.08, 1.16];
 /// The positions that are compared, along each side.
 const POSITIONS: u8 = 6;
 
+#[derive(Clone, Copy)]
 pub struct Source<'a> {
     pub picture: &'a Picture,
     subject: &'a Subject,
@@ -44,6 +45,12 @@ impl<'a> Source<'a> {
         }
         let width = size.width as f32;
         Self { picture, subject, width, height: width / picture.ratio(), keep, ground }
+    }
+
+    /// The same photo, of whose subject the lowest part may be covered. Heads never are.
+    pub fn without_foot(self) -> Self {
+        let bottom = self.keep.bottom.min(self.subject.core().bottom);
+        Self { keep: Region { bottom, ..self.keep }, ..self }
     }
 
     pub fn is_upright(&self) -> bool {

@@ -6,7 +6,7 @@ use super::faces::{Face, Faces, Role, Typesetter};
 use super::oklch::{legible, oklch};
 use super::palette::{Palette, Seeds, Tone};
 use super::plan::{Plan, Side};
-use super::shapes::{Shape, around, between, centre, line, rectangle};
+use super::shapes::{Shape, around, between, centre, line, rectangle, rounded};
 use super::sheet::Sheet;
 use super::style::{Headlines, Padding, Row, Stress, Style};
 use crate::color::mix;
@@ -39,7 +39,7 @@ impl Style for Editorial {
             is_centred: false,
             ascent: 0.83,
             descent: 0.23,
-            size_max: 170.0,
+            size_max: 190.0,
             size_by_photo: 104.0,
             stress: Stress::Italic(1.3),
         }
@@ -56,23 +56,28 @@ impl Style for Editorial {
         let ground =
             oklch(main.lightness.clamp(0.32, 0.9), main.chroma.min(if is_light { 0.13 } else { 0.15 }), main.hue);
         let ground = legible(ground, on_colour, 5.2);
+        let sand = oklch(0.86, 0.075, 78.0);
         let glow = oklch(main.lightness.clamp(0.78, 0.88), main.chroma.min(0.11), main.hue);
+        let glow = if main.is_red() { sand } else { glow };
         let deep = seeds.darker_first().main;
         let deep = oklch(deep.lightness.clamp(0.42, 0.6), deep.chroma.min(0.17), deep.hue);
         let tone = |ground, ink, stress, patch, on_patch, block| {
             Tone { ground, soft: ground, ink, stress, patch, on_patch, art: [block, ink, ink] }.legible()
         };
         let dark = tone(black, paper, glow, paper, black, ground);
-        let tint = if is_light { black } else { oklch(0.9, 0.05, main.hue) };
+        let tint = if main.is_red() { sand } else { oklch(0.9, 0.05, main.hue) };
+        let tint = if is_light { black } else { tint };
         let colour =
             tone(ground, on_colour, tint, on_colour, ground, mix(ground, if is_light { paper } else { black }, 0.45));
         let light = tone(paper, black, deep, ground, on_colour, ground);
-        Palette { dark, paper: light, turns: [colour, light, dark, light] }
+        let wash = oklch(0.92, main.chroma.min(0.028), if main.is_red() { 60.0 } else { main.hue });
+        let washed = tone(wash, black, deep, ground, on_colour, ground);
+        Palette { dark: if is_light { dark } else { colour }, paper: light, turns: [colour, light, dark, washed] }
     }
 
     fn padding(&self, layout: Layout) -> Padding {
         match layout {
-            Layout::Full => Padding { sides: MARGIN + 30.0, near: 44.0, far: 132.0 },
+            Layout::Full => Padding { sides: MARGIN + 30.0, near: 40.0, far: 104.0 },
             Layout::Split => Padding { sides: MARGIN, near: 52.0, far: 144.0 },
             Layout::Inset => Padding { sides: MARGIN, near: 60.0, far: 144.0 },
         }
@@ -91,17 +96,19 @@ impl Style for Editorial {
     }
 
     fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb) {
-        sheet.fill(rectangle(area), tone.patch);
-        (around(centre(area), area.width * 0.78, area.height * 0.56), tone.on_patch)
+        let radius = if area.width > area.height { 0.0 } else { area.height };
+        sheet.fill(rounded(area, radius), tone.patch);
+        sheet.stroke(rounded(area.inset(area.height * 0.04), radius), mix(tone.patch, tone.on_patch, 0.45), 2.0);
+        (around(centre(area), area.width * 0.68, area.height * 0.44), tone.on_patch)
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {
         let safe = sheet.safe;
-        let mut tone = sheet.tone;
+        let tone = sheet.tone;
         let mut page = safe;
         if sheet.composition(2) == 1 && sheet.slide.is_none() {
             // a plate that leaves a band of the background, as on a cover
-            tone = sheet.palette.against(tone);
+            sheet.surround();
             page = between(0.0, safe.y + 64.0, safe.width - 64.0, safe.bottom() - 64.0);
             sheet.fill(rectangle(page), tone.ground);
         }
@@ -135,6 +142,9 @@ impl Style for Editorial {
             strip.x += shift;
         }
         sheet.write(words, sheet.manner(tone));
+        if plan.layout == Layout::Full {
+            return sheet.footer(around(centre(strip), strip.width, 60.0), tone);
+        }
         let (rule, slot) = match plan.side {
             Side::Top => {
                 (strip.bottom() - 22.0, between(strip.x, strip.y + 28.0, strip.right(), strip.bottom() - 38.0))

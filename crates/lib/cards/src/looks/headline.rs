@@ -16,6 +16,8 @@ use crate::scene::Area;
 
 /// Below this size a headline is cut instead.
 const SIZE_MIN: f32 = 34.0;
+/// From this size on, text may have less contrast.
+const LARGE: f32 = 50.0;
 /// No card has room for more characters.
 const CHARACTERS_MAX: usize = 600;
 /// With more words, only even lines are tried.
@@ -165,7 +167,7 @@ impl Headline {
                 true if wanted.contains(&end) => 1.0,
                 true if word.ends_with(['-', '\u{AD}', '/']) => 0.7,
                 true if self.stress.start < end && end < self.stress.end => 0.8,
-                true if is_small(word) && is_alone => 0.55,
+                true if is_small(word) && is_alone => 0.72,
                 true if is_small(word) => 0.92,
                 true => 1.0,
             };
@@ -286,14 +288,15 @@ impl Headline {
             let mut x = (width - line_width) * align;
             if let Some(tape) = tape {
                 let strip = Area::new(x - OVERHANG * size, top, line_width + 2.0 * OVERHANG * size, height + 1.0);
-                behind.fill(rectangle(strip), if line.is_stressed { tape.stressed } else { tape.plain });
+                let has_stress = self.parts(&line.bytes).iter().any(|(_, is_stressed)| *is_stressed);
+                behind.fill(rectangle(strip), if has_stress { tape.stressed } else { tape.plain });
             }
             for (part, is_stressed) in self.parts(&line.bytes) {
                 let overhang = self.overhang(is_stressed) * size;
                 let color = match tape {
                     Some(tape) => tape.ink,
                     None if overhang > 0.0 => tone.on_patch,
-                    None if is_stressed => tone.stress,
+                    None if is_stressed && *size >= LARGE => tone.stress,
                     None => tone.ink,
                 };
                 let role = if is_stressed { Role::Stress } else { Role::Headline };

@@ -3,6 +3,7 @@
 //! A *look* has its own type, palette and compositions, and a *design* is what one card makes of it. `plan` divides the card between
 //! the photo and the words, `column` and `headline` set the words, and each look's file draws the rest on a `sheet`.
 
+mod alone;
 mod api;
 mod block;
 mod classic;
@@ -12,6 +13,7 @@ mod crop;
 mod editorial;
 mod faces;
 mod headline;
+mod icon;
 mod oklch;
 mod palette;
 mod plan;
@@ -50,10 +52,10 @@ pub fn draw(card: &Card<'_>) -> Result<Drawn, Error> {
     let mut sheet = Sheet::new(card, style, &words, setter).ok_or(Error::Size)?;
 
     let variation = card.design.variation.wrapping_add(1);
-    let mut next = Design { layout: None, variation, stress: card.design.stress.clone(), framing: None };
+    let mut next = Design { layout: None, variation, framing: None, ..card.design.clone() };
     let mut photo = None;
     if let Some(source) = card.photo.map(Source::new) {
-        let (plan, next_layout) = plan::choose(&mut sheet, &source, card.design);
+        let (plan, next_layout) = plan::choose(&mut sheet, source, card.design);
         style.with_photo(&mut sheet, &plan);
         next.layout = Some(next_layout);
         photo = Some(PhotoPlace {

@@ -42,9 +42,14 @@ impl Oklch {
         self.chroma < GREY
     }
 
-    /// A light orange or yellow, which turns to mud when it is darkened.
+    /// An orange, a tan or a yellow, which turns to mud when it is darkened.
     pub fn is_sunny(self) -> bool {
-        (50.0..122.0).contains(&self.hue) && self.lightness > 0.62 && !self.is_grey()
+        (42.0..122.0).contains(&self.hue) && self.lightness > 0.52 && !self.is_grey()
+    }
+
+    /// A red, whose own tint would be pink.
+    pub fn is_red(self) -> bool {
+        !(42.0..355.0).contains(&self.hue) && self.lightness < 0.66 && self.chroma > 0.08
     }
 
     /// In degrees, from 0 to 180.

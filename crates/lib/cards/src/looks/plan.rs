@@ -18,7 +18,11 @@ const PHOTO_MIN: f32 = 0.4;
 /// A headline may shrink to this share of its usual size to give the photo room.
 const TIGHT: f32 = 0.76;
 /// Between an inset photo and the card's edges.
-const INSET_MARGIN: f32 = 84.0;
+const INSET_MARGIN: f32 = 80.0;
+/// A photo that is less than this much wider than high may lose its foot to the words.
+const TALL_RATIO: f32 = 1.15;
+/// On an upright card, the share of its height that a column beside the photo may fill.
+const NARROW_COLUMN_MAX: f32 = 0.42;
 const STEP: f32 = 24.0;
 
 /// Where the words are.
@@ -38,7 +42,7 @@ impl Side {
 
 #[derive(Clone, Copy)]
 pub struct Plan<'a> {
-    pub source: &'a Source<'a>,
+    pub source: Source<'a>,
     pub layout: Layout,
     pub side: Side,
     /// The words with their padding, within the safe area.
@@ -91,10 +95,18 @@ fn sides(padding: Padding, side: Side) -> f32 {
 }
 
 /// The plan to draw, and the layout that another design would try next.
-pub fn choose<'a>(sheet: &mut Sheet<'_>, source: &'a Source<'a>, design: &Design) -> (Plan<'a>, Layout) {
+pub fn choose<'a>(sheet: &mut Sheet<'_>, source: Source<'a>, design: &Design) -> (Plan<'a>, Layout) {
     let mut planner = Planner { sheet, source, is_bound_to_subject: true, is_flipped: design.variation % 4 == 3 };
     let inset = planner.inset();
-    let suitable: Vec<Plan<'a>> = [planner.full(), planner.split(), Some(inset)].into_iter().flatten().collect();
+    let mut full = planner.full();
+    let mut split = planner.split();
+    // a tall photo is worth more at the card's width than whole
+    if source.width < TALL_RATIO * source.height && !planner.sheet.is_wide() {
+        planner.source = source.without_foot();
+        full = full.or_else(|| planner.full());
+        split = split.or_else(|| planner.split());
+    }
+    let suitable: Vec<Plan<'a>> = [full, split, Some(inset)].into_iter().flatten().collect();
     let find = |layout| suitable.iter().copied().find(|plan| plan.layout == layout);
     // not every card of a week has its words on the photo
     let wants_full = source.is_upright() != planner.sheet.is_wide() || design.variation.is_multiple_of(3);
@@ -118,7 +130,7 @@ pub fn choose<'a>(sheet: &mut Sheet<'_>, source: &'a Source<'a>, design: &Design
 
 struct Planner<'a, 'sheet, 'card> {
     sheet: &'sheet mut Sheet<'card>,
-    source: &'a Source<'a>,
+    source: Source<'a>,
     is_bound_to_subject: bool,
     /// The words would rather be above the photo, or right of it.
     is_flipped: bool,
@@ -229,8 +241,9 @@ impl<'a> Planner<'a, '_, '_> {
         let [side, _] = self.beside();
         let shares: &[f32] =
             if self.sheet.is_wide() { &[0.44, 0.48, 0.4, 0.52, 0.56, 0.36, 0.6] } else { &[0.44, 0.48, 0.4] };
+        let height_max = self.sheet.safe.height * if self.sheet.is_wide() { 1.0 } else { NARROW_COLUMN_MAX };
         shares.iter().map(|share| share * card.width).find_map(|width| {
-            self.need(Layout::Split, side, width, TIGHT).filter(|need| *need <= self.sheet.safe.height)?;
+            self.need(Layout::Split, side, width, TIGHT).filter(|need| *need <= height_max)?;
             self.split_at(side, width)
         })
     }

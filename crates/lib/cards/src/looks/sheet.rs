@@ -1,15 +1,15 @@
 //! A card while it is drawn, in the looks' units.
 
 use image::{DynamicImage, Rgba, RgbaImage};
-use tiny_skia::{FillRule, FilterQuality, IntSize, Paint, Pattern, Pixmap, SpreadMode, Transform};
+use tiny_skia::{FillRule, FilterQuality, IntSize, Paint, Pattern, Pixmap, Rect, SpreadMode, Transform};
 
 use super::block::{Block, Mark, Pen, Text};
 use super::column::{Column, Manner, TEXT_BY_PHOTO};
 use super::crop::part;
-use super::faces::{Role, Typesetter};
+use super::faces::Typesetter;
 use super::palette::{Palette, Tone};
 use super::plan::Plan;
-use super::shapes::{Point, Shape, arrow, between, centre, circle};
+use super::shapes::{Point, Shape, arrow, between, centre, circle, rectangle};
 use super::style::Style;
 use super::words::Words;
 use crate::canvas::Canvas;
@@ -89,7 +89,7 @@ impl<'a> Sheet<'a> {
 
     /// Which of a look's so many compositions this card has. It isn't tied to the tone.
     pub fn composition(&self, count: u16) -> u16 {
-        (self.variation / 4).wrapping_add(self.variation) % count
+        (self.variation / 4).wrapping_add(self.variation % 4 * 2 / 3) % count
     }
 
     /// The share of the free width that lies left of the look's lines.
@@ -149,10 +149,11 @@ impl<'a> Sheet<'a> {
             end += run.advance() * size;
         }
         let ink = between(start.0, start.1 - text.ink.above * size, end, start.1 + text.ink.below * size);
-        let (middle_x, middle_y) = centre(ink);
-        let mut middle = tiny_skia::Point::from_xy(middle_x, middle_y);
-        turn.map_point(&mut middle);
-        let ink = super::shapes::around((middle.x, middle.y), ink.width, ink.height);
+        // a slant is left out, as lines that slant together don't meet although their boxes would
+        let is_upended = turn.kx.abs() > turn.sx.abs();
+        let upended = Rect::from_xywh(ink.x, ink.y, ink.width, ink.height).and_then(|ink| ink.transform(turn));
+        let ink =
+            upended.filter(|_| is_upended).map_or(ink, |ink| between(ink.left(), ink.top(), ink.right(), ink.bottom()));
         let bounds = [ink.x, ink.y, ink.right(), ink.bottom()];
         self.texts.push(DrawnText {
             field: field.map(str::to_owned),
@@ -161,6 +162,12 @@ impl<'a> Sheet<'a> {
             color,
             bounds,
         });
+    }
+
+    /// Paints the card in a tone that stands out from its own, which then goes on a plate. Neighbours still differ that way.
+    pub fn surround(&mut self) {
+        self.tone = self.palette.against(self.tone);
+        self.fill(rectangle(self.area), self.tone.ground);
     }
 
     pub fn manner(&self, tone: Tone) -> Manner {
@@ -173,7 +180,7 @@ impl<'a> Sheet<'a> {
         Column { style: self.style, words: self.words, setter: &mut self.setter, manner, width }.need(headline_size)
     }
 
-    fn set(&mut self, area: Area, manner: Manner) -> Block {
+    pub fn set(&mut self, area: Area, manner: Manner) -> Block {
         let mut column =
             Column { style: self.style, words: self.words, setter: &mut self.setter, manner, width: area.width };
         let (block, cut) = column.set(area.height);
@@ -188,54 +195,9 @@ impl<'a> Sheet<'a> {
         self.draw(block, area.x, top);
     }
 
-    /// The words of a card without a photo. A price, a figure, a slide's number or a quotation mark is their picture.
-    pub fn write_alone(&mut self, area: Area, manner: Manner) {
-        let manner = Manner { text_size_max: if self.words.step.is_some() { 66.0 } else { 54.0 }, ..manner };
-        let spare = area.height - self.need(area.width, 70.0).unwrap_or(area.height);
-        let Some((field, text)) = self.words.emblem() else {
-            let mark = if self.words.is_quotation { (spare * 0.4).min(130.0) } else { 0.0 };
-            return self.write_below_mark(area, manner, if mark >= 50.0 { mark } else { 0.0 });
-        };
-        let manner = Manner { has_emblem: true, ..manner };
-        let largest = if field.is_some() { 520.0 } else { 250.0_f32 };
-        let emblem = if self.is_wide() {
-            let side = (largest * 1.25).min(area.height).min(area.width * 0.42);
-            let (words_x, emblem_x) =
-                if field == Some("price") { (area.x, area.right() - side) } else { (area.x + side + 60.0, area.x) };
-            self.write(Area { x: words_x, width: area.width - side - 60.0, ..area }, manner);
-            Area::new(emblem_x, area.y + (area.height - side) / 2.0, side, side)
-        } else {
-            const GAP: f32 = 36.0;
-            let side = largest.min(area.height * 0.46).min(spare + 60.0);
-            if side < 130.0 {
-                return self.write(area, Manner { has_emblem: false, ..manner });
-            }
-            let block = self.set(Area { height: area.height - side - GAP, ..area }, manner);
-            let top = area.y + (area.height - block.height - side - GAP).max(0.0) / 2.0;
-            let (words_y, emblem_y) =
-                if field == Some("price") { (top, top + block.height + GAP) } else { (top + side + GAP, top) };
-            self.draw(block, area.x, words_y);
-            let width = if field.is_some() { area.width } else { side };
-            Area::new(area.x + (area.width - width) * manner.align, emblem_y, width, side)
-        };
-        let (place, color) = self.style.emblem(self, emblem, manner.tone);
-        let mut block = Block::default();
-        block.centred(&mut self.setter, &text, Pen { field, role: Role::Headline, size: 520.0, color }, place);
-        self.draw(block, 0.0, 0.0);
-    }
-
-    /// Below a quotation mark of this height.
-    fn write_below_mark(&mut self, area: Area, manner: Manner, mark: f32) {
-        let above = mark * 1.35;
-        let block = self.set(Area { height: area.height - above, ..area }, manner);
-        let top = area.y + (area.height - above - block.height).max(0.0) / 2.0;
-        self.draw(block, area.x, top + above);
-        if mark > 0.0 {
-            let width = mark * 1.3;
-            let [x, y, width, height] =
-                [area.x + (area.width - width) * manner.align, top, width, mark].map(|length| length * self.scale);
-            self.canvas.icon(Icon::Quote, Area::new(x, y, width, height), manner.tone.stress, false);
-        }
+    pub fn quotation_mark(&mut self, area: Area, color: Rgb) {
+        let [x, y, width, height] = [area.x, area.y, area.width, area.height].map(|length| length * self.scale);
+        self.canvas.icon(Icon::Quote, Area::new(x, y, width, height), color, false);
     }
 
     pub fn has_next_slide(&self) -> bool {

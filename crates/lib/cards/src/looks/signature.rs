@@ -21,7 +21,9 @@ const WORDMARK_RATIO: f32 = 1.7;
 const SILHOUETTE_MIN: f32 = 0.8;
 /// The share of its outline that a logo may lose against the background.
 const LOSS_MAX: f32 = 0.08;
-const NAME_SIZE: f32 = 32.0;
+/// The share of its box that a badge fills.
+const BADGE_MIN: f32 = 0.6;
+const NAME_SIZE: f32 = 34.0;
 const NAME_SIZE_MIN: f32 = 24.0;
 const GAP: f32 = 20.0;
 
@@ -94,7 +96,9 @@ pub fn legible_logo(logo: &Picture, tone: Tone, slot: Area) -> Option<(Picture, 
         return None;
     }
     let area = Area::new(0.0, 0.0, width, width / ratio);
-    if logo.loss(tone.ground) <= LOSS_MAX {
+    // a badge is its own background
+    let is_badge = edges.ink >= BADGE_MIN * (size.width * size.height) as f32 && edges.inner >= edges.outer;
+    if is_badge || logo.loss(tone.ground) <= LOSS_MAX {
         return Some((logo.picture.clone(), area));
     }
     (edges.outer >= SILHOUETTE_MIN * (edges.outer + edges.inner)).then(|| (tinted(image, tone.ink), area))

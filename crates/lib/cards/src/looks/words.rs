@@ -3,6 +3,7 @@
 use super::api::Card;
 use super::faces::Typesetter;
 use super::headline::Headline;
+use super::icon::Icon;
 use super::style::Headlines;
 use crate::content::Content;
 
@@ -16,6 +17,7 @@ pub struct Words<'a> {
     pub headline: Option<Headline>,
     /// An inner slide's place among the points.
     pub step: Option<u32>,
+    icon: Option<Icon>,
     pub is_quotation: bool,
     pub is_question: bool,
 }
@@ -31,7 +33,9 @@ impl<'a> Words<'a> {
             leading.map(|(id, value)| Headline::new(setter, id, &value.paragraphs, &card.design.stress, style));
         let last = leading.and_then(|(_, value)| value.paragraphs.last());
         let is_question = last.is_some_and(|last| last.ends_with(['?', '？', '؟']));
-        Self { content, headline, step, is_quotation: card.template.id == "quote", is_question }
+        let is_quotation = card.template.id == "quote";
+        let icon = (card.photo.is_none() && !is_quotation).then(|| Icon::named(&card.design.icon)).flatten();
+        Self { content, headline, step, icon, is_quotation, is_question }
     }
 
     /// Empty for the field that is set as the headline.
@@ -45,14 +49,20 @@ impl<'a> Words<'a> {
         self.content.0.iter().filter(|value| value.is_cut).map(|value| value.field.id.as_str())
     }
 
-    /// What can be the picture of a card without a photo, with its field.
-    pub fn emblem(&self) -> Option<(Option<&'static str>, String)> {
-        let of_field = |id| {
-            let text = self.field(id).first().filter(|text| text.chars().count() <= EMBLEM_MAX)?;
-            Some((Some(id), text.clone()))
-        };
-        of_field("price").or_else(|| of_field("figure")).or_else(|| self.step.map(|step| (None, step.to_string())))
+    pub fn emblem(&self) -> Option<Emblem<'_>> {
+        let short = |id| self.field(id).first().map(String::as_str).filter(|text| text.chars().count() <= EMBLEM_MAX);
+        let amount = short("price").map(Emblem::Price).or(short("figure").map(Emblem::Figure));
+        amount.or(self.step.map(Emblem::Step)).or(self.icon.as_ref().map(Emblem::Icon))
     }
+}
+
+/// What can be the picture of a card without a photo.
+#[derive(Clone, Copy)]
+pub enum Emblem<'a> {
+    Price(&'a str),
+    Figure(&'a str),
+    Step(u32),
+    Icon(&'a Icon),
 }
 
 /// Takes "2." off the headline, since the card shows the number itself. A number above `count` is the day of a date.

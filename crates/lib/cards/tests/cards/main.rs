@@ -6,6 +6,7 @@ mod contact_sheet;
 mod contrast;
 mod fitting;
 mod fonts;
+mod looks;
 mod reading;
 mod splitting;
 mod subtitles;

@@ -1,0 +1,371 @@
+//! The five looks, in every layout and size.
+
+use cards::looks::{Card, Design, Drawn, Framing, Layout, Look, Photo};
+use cards::{Brand, CONTRAST_MIN, Fields, Finding, Font, Picture, Rendered, Rgb, Size, Slide, contrast};
+use image::{ImageFormat, RgbImage, Rgba, RgbaImage};
+
+use crate::{assert_tidy, file, pixel, pixels};
+
+/// A headline, a sentence, and a few words for the other fields.
+const TEXTS: [[&str; 3]; 9] = [
+    ["Hi", "Yes", "£4"],
+    ["Slow mornings start here", "Three fresh roasts from Colombia", "Maya Okafor"],
+    [
+        "Why we bake every loaf by hand, and what that means for the bread on your table",
+        "The dough rests for two days. It gets a darker crust that way, and it keeps for a week in a linen bag.",
+        "Saturday 14 March, 7:30 pm",
+    ],
+    [
+        "Größere Frühstücksöffnungszeiten ab Österreichs Nationalfeiertag",
+        "Für Stammgäste ändert sich wenig",
+        "Jürgen Weiß",
+    ],
+    ["Мы снова открыты для вас", "Свежий хлеб каждый день с восьми утра", "Анна Щербакова"],
+    ["خبز طازج كل صباح من فرننا", "افتتاح الفرع الجديد يوم السبت 14 مارس", "ليلى حسن"],
+    ["毎朝焼きたてのパンをお届けします", "土曜日は午前八時から営業しています。", "山田花子"],
+    ["Fresh bread 🥖 and coffee ☕️ all day 🎉", "Bring the family 👨‍👩‍👧 along", "See you 👋"],
+    ["Which loaf comes back?", "Monday: closed\nSaturday: 8 to 12", "Rye"],
+];
+const HEAD: Rgb = [214, 160, 128];
+/// The least size of large text, on a card 1,080 pixels wide.
+const LARGE: f32 = 48.0;
+
+#[derive(Clone)]
+struct Draft {
+    look: Look,
+    design: Design,
+    template: &'static str,
+    fields: Fields,
+    photo: Option<Photo>,
+    brand: Brand,
+    size: Size,
+    slide: Option<Slide>,
+}
+
+impl Draft {
+    fn new(look: Look, headline: &str) -> Self {
+        Self {
+            look,
+            design: Design::default(),
+            template: "statement",
+            fields: Fields::from([("headline".to_owned(), headline.to_owned())]),
+            photo: None,
+            brand: Brand { name: "Kestrel Bakery".to_owned(), colors: vec![[200, 85, 58]], ..Brand::default() },
+            size: small(Size::PORTRAIT),
+            slide: None,
+        }
+    }
+
+    fn draw(&self) -> Drawn {
+        let card = Card {
+            look: self.look,
+            design: &self.design,
+            template: cards::template(self.template).unwrap(),
+            fields: &self.fields,
+            photo: self.photo.as_ref(),
+            brand: &self.brand,
+            headline_font: None,
+            size: self.size,
+            slide: self.slide,
+        };
+        cards::looks::draw(&card).unwrap()
+    }
+}
+
+fn small(size: Size) -> Size {
+    Size { width: size.width / 3, height: size.height / 3 }
+}
+
+/// A head with hair against a plain wall and floor. `at` is its centre, in shares of the photo.
+fn portrait(width: u32, height: u32, at: (f32, f32)) -> Photo {
+    let copy = Size { width: width / 4, height: height / 4 };
+    let radius = copy.width.min(copy.height) as f32 * 0.11;
+    let image = RgbImage::from_fn(copy.width, copy.height, |x, y| {
+        let across = x as f32 - at.0 * copy.width as f32;
+        let down = y as f32 - at.1 * copy.height as f32;
+        let shade = (y * 60 / copy.height) as u8;
+        image::Rgb(match across.hypot(down) / radius {
+            ..0.75 => HEAD,
+            ..1.0 => [50 + (x * 7 % 30) as u8, 35, 25],
+            _ => [90 + shade, 120 + shade, 150 + shade],
+        })
+    });
+    Photo { picture: Picture::decode(&file(image, ImageFormat::Png)).unwrap(), full_size: Some(Size { width, height }) }
+}
+
+fn share_of(card: &Rendered, color: Rgb) -> f32 {
+    let is_near = |pixel: &&Rgb| pixel.iter().zip(color).all(|(one, other)| one.abs_diff(other) <= 6);
+    card.rgb.as_chunks::<3>().0.iter().filter(is_near).count() as f32 / (card.size.width * card.size.height) as f32
+}
+
+/// Against what lies around each text, which leaves out the glyphs' own soft edges.
+fn assert_readable(card: &Rendered, about: &str) {
+    let unit = card.size.width.min(card.size.height) as f32 / 1_080.0;
+    for text in card.texts.iter().filter(|text| text.lines[0].contains(char::is_alphanumeric)) {
+        let [left, top, right, bottom] = text.bounds;
+        let mut behind = pixels(card, [left, top, right, bottom]);
+        behind.sort_by(|one, other| contrast(*one, text.color).total_cmp(&contrast(*other, text.color)));
+        let Some(typical) = behind.get(behind.len() * 9 / 10) else { continue };
+        let least = if text.font_size >= LARGE * unit { 3.0 } else { CONTRAST_MIN };
+        assert!(contrast(*typical, text.color) >= least, "{about}: {text:?} on {typical:?}");
+    }
+}
+
+fn letters(text: &str) -> String {
+    text.to_uppercase().chars().filter(|letter| letter.is_alphanumeric()).collect()
+}
+
+/// Every letter of every field is on the card.
+fn assert_complete(card: &Rendered, draft: &Draft, about: &str) {
+    assert!(!card.findings.iter().any(|finding| matches!(finding, Finding::TextCut { .. })), "{about}: {card:?}");
+    for field in
+        cards::template(draft.template).unwrap().fields.iter().filter(|field| draft.fields.contains_key(&field.id))
+    {
+        let texts = card.texts.iter().filter(|text| text.field.as_deref() == Some(&field.id));
+        let sorted = |text: &str| {
+            let mut letters: Vec<char> = letters(text).chars().collect();
+            letters.sort_unstable();
+            letters
+        };
+        let drawn: String = texts.map(|text| text.lines.concat()).collect();
+        assert_eq!(sorted(&drawn), sorted(&draft.fields[&field.id]), "{about}: {}", field.id);
+    }
+}
+
+fn filled(random: &mut fastrand::Rng, look: Look, [headline, sentence, few]: [&str; 3]) -> Draft {
+    let template = &cards::templates()[random.usize(..cards::templates().len())];
+    let mut draft = Draft { template: &template.id, ..Draft::new(look, headline) };
+    for field in &template.fields {
+        if !field.required && random.u8(..3) > 0 {
+            continue;
+        }
+        let text = match field.id.as_str() {
+            "headline" => headline.to_owned(),
+            "text" => sentence.to_owned(),
+            "items" => [few; 4][..random.usize(2..=4)].join("\n"),
+            "price" | "old_price" | "figure" => "12,50 €".to_owned(),
+            _ => few.to_owned(),
+        };
+        draft.fields.insert(field.id.clone(), text);
+    }
+    let hard = [[255; 3], [0; 3], [119; 3], [255, 255, 0], [255, 0, 0], [0, 0, 255], [250, 200, 215]];
+    let count = random.usize(..3);
+    let mut color = || if random.bool() { hard[random.usize(..hard.len())] } else { [(); 3].map(|()| random.u8(..)) };
+    draft.brand.colors = (0..count).map(|_| color()).collect();
+    draft.slide = template.id.starts_with("carousel").then(|| Slide { number: random.u32(1..=4), count: 4 });
+    draft.design.variation = random.u16(..);
+    draft.design.icon = if random.bool() { "bread".to_owned() } else { String::new() };
+    draft.size = small(Size::ALL[random.usize(..Size::ALL.len())]);
+    draft
+}
+
+#[test]
+fn every_look_and_layout_shows_all_words_readably_in_any_script() {
+    let mut random = fastrand::Rng::with_seed(61);
+    let photos = [portrait(1_400, 2_000, (0.5, 0.3)), portrait(2_400, 1_600, (0.6, 0.4))];
+    let mut seen = Vec::new();
+    for look in Look::ALL {
+        for layout in [None, Some(Layout::Full), Some(Layout::Split), Some(Layout::Inset)] {
+            for texts in TEXTS.iter().cycle().take(suite::size(1, 6) * TEXTS.len()) {
+                let mut draft = filled(&mut random, look, *texts);
+                draft.design.layout = layout;
+                draft.photo = layout.map(|_| photos[random.usize(..2)].clone());
+                let drawn = draft.draw();
+                let layout = drawn.photo.map(|photo| photo.layout);
+                let about = format!("{look:?} {layout:?} {} {:?} {:?}", draft.template, draft.size, draft.brand.colors);
+                assert_tidy(&drawn.rendered, &about);
+                assert_complete(&drawn.rendered, &draft, &about);
+                assert_readable(&drawn.rendered, &about);
+                seen.push((look, layout));
+            }
+            assert!(seen.contains(&(look, layout)), "{look:?} never drew {layout:?}");
+        }
+    }
+}
+
+#[test]
+fn words_that_cannot_fit_are_cut_and_reported() {
+    let long = "Sourdough takes its time and so do we. ".repeat(50);
+    for look in Look::ALL {
+        for photo in [None, Some(portrait(1_400, 2_000, (0.5, 0.3)))] {
+            let mut draft = Draft { template: "list", photo, size: small(Size::LINK), ..Draft::new(look, &long) };
+            draft.fields.insert("items".to_owned(), format!("{}\n", "W".repeat(70)).repeat(25));
+            let card = draft.draw().rendered;
+            assert_tidy(&card, &format!("{look:?}"));
+            for field in ["headline", "items"] {
+                assert!(card.findings.contains(&Finding::TextCut { field: field.to_owned() }), "{look:?} {card:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_head_is_whole_and_uncovered_wherever_it_is() {
+    let shapes = [(1_400, 2_000), (1_600, 1_600), (2_400, 1_400)];
+    let places = [(0.5, 0.16), (0.2, 0.3), (0.8, 0.5), (0.5, 0.8)];
+    let mut looks = Look::ALL.into_iter().cycle();
+    for ((width, height), at) in shapes.into_iter().flat_map(|shape| places.map(|at| (shape, at))) {
+        let photo = Some(portrait(width, height, at));
+        for size in [Size::PORTRAIT, Size::SQUARE, Size::STORY, Size::WIDE] {
+            let draft = Draft {
+                photo: photo.clone(),
+                size: small(size),
+                ..Draft::new(looks.next().unwrap(), "Meet our baker")
+            };
+            let drawn = draft.draw();
+            let place = drawn.photo.unwrap();
+            let [left, _, right, _] = place.frame;
+            let [from, _, to, _] = place.shown;
+            let drawn_width = (right - left) * draft.size.width as f32 / (to - from);
+            let radius = 0.75 * 0.11 * width.min(height) as f32 / width as f32 * drawn_width;
+            let whole = std::f32::consts::PI * radius * radius / (draft.size.width * draft.size.height) as f32;
+            let shown = share_of(&drawn.rendered, HEAD) / whole;
+            assert!(shown > 0.85, "{:?} {size:?}, {width} x {height} at {at:?}: {shown} in {place:?}", draft.look);
+        }
+    }
+}
+
+#[test]
+fn an_upright_photo_fills_the_card_and_a_small_one_is_framed() {
+    for look in Look::ALL {
+        let place = |photo| Draft { photo: Some(photo), ..Draft::new(look, "Meet our baker") }.draw().photo.unwrap();
+        let upright = place(portrait(1_500, 2_000, (0.5, 0.3)));
+        assert_eq!((upright.layout, upright.frame), (Layout::Full, [0.0, 0.0, 1.0, 1.0]), "{look:?}");
+        let tiny = place(portrait(320, 400, (0.5, 0.3)));
+        assert_eq!(tiny.layout, Layout::Inset, "{look:?}");
+        assert!((tiny.frame[2] - tiny.frame[0]) * 1_080.0 <= 1.8 * 320.0, "{look:?} {tiny:?}");
+    }
+}
+
+#[test]
+fn the_next_design_steps_through_the_layouts_and_always_differs() {
+    for look in Look::ALL {
+        for photo in [None, Some(portrait(1_500, 2_000, (0.5, 0.3)))] {
+            let mut draft = Draft { photo, ..Draft::new(look, "Meet our baker") };
+            let mut layouts = Vec::new();
+            let mut pictures = Vec::new();
+            for _ in 0..3 {
+                let drawn = draft.draw();
+                assert!(!pictures.contains(&drawn.rendered.rgb), "{look:?} {:?}", draft.design);
+                layouts.extend(drawn.photo.map(|photo| photo.layout));
+                pictures.push(drawn.rendered.rgb);
+                draft.design = drawn.next;
+            }
+            assert!(
+                draft.photo.is_none() || layouts == [Layout::Full, Layout::Split, Layout::Inset],
+                "{look:?} {layouts:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_framing_moves_and_zooms_the_photo_but_leaves_no_gap() {
+    let mut draft =
+        Draft { photo: Some(portrait(1_600, 1_600, (0.5, 0.4))), ..Draft::new(Look::Clean, "Meet our baker") };
+    draft.design.layout = Some(Layout::Full);
+    let mut shown = |zoom, centre| {
+        draft.design.framing = Some(Framing { zoom, centre });
+        draft.draw().photo.unwrap().shown.map(|share| (share * 100.0).round())
+    };
+    assert_eq!(shown(2.0, (0.5, 0.5)), [30.0, 25.0, 70.0, 75.0]);
+    assert_eq!(shown(2.0, (0.0, 1.0)), [0.0, 50.0, 40.0, 100.0]);
+    assert_eq!(shown(f32::NAN, (f32::NAN, 7.0)), [0.0, 0.0, 80.0, 100.0]);
+}
+
+#[test]
+fn a_brand_without_a_colour_is_never_blue() {
+    for look in Look::ALL {
+        for colors in [vec![], vec![[0; 3]], vec![[255; 3]]] {
+            for variation in 0..4 {
+                let mut draft = Draft::new(look, "Closed on Monday");
+                draft.brand.colors.clone_from(&colors);
+                draft.design.variation = variation;
+                let card = draft.draw().rendered;
+                let is_blue = |[red, green, blue]: &Rgb| blue.saturating_sub(*red.max(green)) > 40;
+                assert!(!card.rgb.as_chunks().0.iter().any(is_blue), "{look:?} {colors:?} {variation}");
+            }
+        }
+    }
+}
+
+#[test]
+fn neighbours_have_different_backgrounds() {
+    for look in Look::ALL {
+        let ground = |variation| {
+            let mut draft =
+                Draft { photo: Some(portrait(320, 400, (0.5, 0.3))), ..Draft::new(look, "Closed on Monday") };
+            draft.design.variation = variation;
+            let card = draft.draw().rendered;
+            pixel(&card, 1.0, card.size.height as f32 - 1.0)
+        };
+        let grounds: Vec<Rgb> = (0..5).map(ground).collect();
+        assert!(grounds.windows(2).all(|pair| pair[0] != pair[1]), "{look:?} {grounds:?}");
+    }
+}
+
+#[test]
+fn the_writer_chooses_the_stressed_words() {
+    let stressed = |stress: &str| {
+        let mut draft = Draft::new(Look::Editorial, "Fresh rye every morning");
+        draft.design = Design { stress: stress.to_owned(), variation: 2, ..Design::default() };
+        let texts = draft.draw().rendered.texts;
+        let plain = texts.iter().find(|text| text.lines[0].starts_with("Fresh")).unwrap().color;
+        texts
+            .into_iter()
+            .filter(|text| text.field.is_some() && text.color != plain)
+            .flat_map(|text| text.lines)
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(stressed("RYE!"), ["rye"]);
+    assert_eq!(stressed("not there"), ["morning"]);
+}
+
+#[test]
+fn a_logo_with_hairlines_is_left_out_and_a_bold_one_replaces_the_name() {
+    const INK: Rgb = [10, 10, 120];
+    let signed = |stroke: u32| {
+        let bars = RgbaImage::from_fn(1_200, 300, |x, _| {
+            Rgba([INK[0], INK[1], INK[2], if (x / stroke).is_multiple_of(2) { 255 } else { 0 }])
+        });
+        let mut draft = Draft::new(Look::Classic, "Closed on Monday");
+        draft.brand.logo = Picture::decode(&file(bars, ImageFormat::Png)).ok();
+        draft.design.variation = 3;
+        draft.photo = Some(portrait(320, 400, (0.5, 0.3)));
+        let card = draft.draw().rendered;
+        (share_of(&card, INK) > 0.001, card.texts.iter().any(|text| text.lines == ["KESTREL BAKERY"]))
+    };
+    assert_eq!(signed(60), (true, false));
+    assert_eq!(signed(3), (false, true));
+}
+
+#[test]
+fn a_brands_own_font_replaces_the_looks_and_a_missing_one_is_reported() {
+    let with = |font| {
+        let mut draft = Draft::new(Look::Poster, "Closed on Monday");
+        draft.brand.font = font;
+        draft.draw().rendered
+    };
+    let usual = with(Font::Bundled);
+    let own = with(Font::File(std::sync::Arc::new(include_bytes!("../../fonts/DMSerifDisplay-Regular.ttf").to_vec())));
+    assert!(own.rgb != usual.rgb && own.findings.is_empty(), "{own:?}");
+    let missing = with(Font::Family("No Such Font".to_owned()));
+    assert!(missing.rgb == usual.rgb);
+    assert_eq!(missing.findings, [Finding::MissingFont { family: "No Such Font".to_owned() }]);
+}
+
+#[test]
+fn the_first_icon_that_exists_is_drawn_and_other_names_change_nothing() {
+    let with = |icon: &str| {
+        let mut draft = Draft::new(Look::Soft, "Walk first, bubbles later");
+        draft.design.icon = icon.to_owned();
+        draft.draw().rendered.rgb
+    };
+    assert!(with("no-such-icon, Paw Print, dog") == with("paw-print"));
+    assert!(with("paw-print") != with("dog"));
+    let plain = with("");
+    assert!(with("paw-print") != plain);
+    for unknown in [".notdef", "🐕", ",,,", "../dog/../x"] {
+        assert!(with(unknown) == plain, "{unknown}");
+    }
+}
