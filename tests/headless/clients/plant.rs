@@ -227,6 +227,7 @@ impl Gym {
         let logo = self.run(owner, "import_image", upload("zenithlogo.png", 2))["id"].take();
         for (command, body) in [
             ("save_headline_font", json!({ "persona": gym, "family": "Inter" })),
+            ("save_look", json!({ "persona": gym, "look": "poster" })),
             ("save_persona_brand", json!({ "brand": { "persona": gym, "logo": logo, "colours": [], "font": "" } })),
             ("render_card", json!({ "persona": gym, "fields": { "headline": "rye zenithcard" }, "photo": logo })),
             (
@@ -244,11 +245,19 @@ impl Gym {
             ("forget_plan_lessons", json!({ "persona": gym })),
             ("draft_week", json!({ "persona": gym })),
             ("save_fact", json!({ "persona": gym, "title": "Menu", "text": "Rye zenithproduct | £5.20" })),
+            (
+                "import_week_plan",
+                json!({ "persona": gym, "text": json!({ "business": "zenithproduct ", "posts": [
+                    { "text": "Try our rye.", "support": ["Rye zenithproduct"] },
+                ] }).to_string() }),
+            ),
             ("copy_questions", json!({ "persona": gym })),
             ("answer_question", json!({ "persona": gym, "question": "story/slow", "text": "rye zenithanswer" })),
         ] {
             self.run(owner, command, body);
         }
+        let planned = owner.laptop.ask("list_planned_drafts", json!({ "persona": gym }))[0]["post"].take();
+        self.run(owner, "change_photo", json!({ "post": planned, "photo": logo }));
     }
 
     /// One rule makes an idea of a feed's item, and one a draft.

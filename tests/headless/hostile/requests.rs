@@ -245,6 +245,19 @@ impl Scene {
             ("get_file_texts", json!({ "media": ["ab".repeat(32)] })),
             ("find_cards", json!({ "media": ["ab".repeat(32)] })),
             ("list_outdated_cards", json!({})),
+            ("get_look", json!({ "persona": NOBODY })),
+            ("save_look", json!({ "persona": NOBODY, "look": "soft" })),
+            ("preview_look", json!({ "persona": NOBODY, "name": "N", "colours": ["#112233"], "logo": "data:," })),
+            ("get_card_design", json!({ "card": NOBODY })),
+            (
+                "preview_design",
+                json!({ "card": { "slide": { "template": "quote" }, "side": 200 }, "design": { "variation": 1, "stress": "H" } }),
+            ),
+            ("render_design", json!({ "card": { "card": NOBODY, "post": NOBODY }, "designs": [{ "stress": "H" }] })),
+            ("next_design", json!({ "post": NOBODY })),
+            ("change_photo", json!({ "post": NOBODY, "photo": "ab".repeat(32), "slide": 0 })),
+            ("list_cards_to_redraw", json!({ "persona": NOBODY })),
+            ("redraw_cards", json!({ "persona": NOBODY, "posts": [NOBODY] })),
             ("import_reply_image", json!({ "conversation": NOBODY, "name": "a.png", "data": "" })),
             ("get_voice", json!({ "persona": NOBODY })),
             ("save_voice", json!({ "text": { "persona": NOBODY, "dos": ["D"], "examples": ["E"], "banned": ["B"] } })),
@@ -439,6 +452,10 @@ impl Scene {
             ),
             ("preview_photo_logo", json!({ "edit": { "media": file, "logo": "top_left" } })),
             ("get_photo_logo", json!({ "media": file })),
+            (
+                "fit_photo",
+                json!({ "media": file, "fit": { "crop": { "left": 0, "top": 0, "width": 1_000_000, "height": 500_000 } } }),
+            ),
             (
                 "fit_image",
                 json!({ "media": file, "fit": {

@@ -1,6 +1,9 @@
 //! Cards: sizes, edits, templates, facts, retention and a team.
 
 mod carousels;
+mod changes;
+mod looks;
+mod redraw;
 mod words;
 
 use jiff::SignedDuration;
@@ -63,6 +66,44 @@ fn column(list: &Value, pointer: &str) -> Vec<String> {
 fn library(app: &impl Program) -> Vec<String> {
     column(&ask(app, "list_media", json!({ "sort": "name" }))["lines"], "/name")
 }
+
+fn photo(app: &impl Program, alt: &str, seed: u8) -> Value {
+    let name = format!("{seed}.jpg");
+    let photo = ada::import(app, &name, &picture::jpeg(1_200, 800, seed)).unwrap()["id"].take();
+    ask(app, "edit_media", json!({ "media": photo, "text": { "name": name, "alt": alt, "folder": "", "tags": [] } }));
+    photo
+}
+
+/// The card that the post's base text shows first.
+fn card_of(app: &impl Program, post: &Value) -> Value {
+    let images = stored(app, post)["draft"]["base"]["parts"][0]["images"].take();
+    ask(app, "find_cards", json!({ "media": column(&images, "/media") }))[0]["card"].take()
+}
+
+fn design_of(app: &impl Program, card: &Value) -> Value {
+    ask(app, "get_card_design", json!({ "card": card["id"] }))
+}
+
+fn undo_all(app: &impl Program, done: &Value) {
+    for undo in done["undo"].as_array().unwrap() {
+        ask(app, "undo", json!({ "undo": undo }));
+    }
+}
+
+/// Runs a statement on the database of a program that has ended. Returns the number of rows that it changed.
+fn change_database(folder: &std::path::Path, sql: &'static str) -> u64 {
+    use sqlx::Connection as _;
+    testkit::block_on(async {
+        let options = sqlx::sqlite::SqliteConnectOptions::new().filename(folder.join("profile/sendoff.db"));
+        let mut database = sqlx::SqliteConnection::connect_with(&options).await.unwrap();
+        let changed = sqlx::query(sql).execute(&mut database).await.unwrap().rows_affected();
+        database.close().await.unwrap();
+        changed
+    })
+}
+
+/// Leaves the cards as version 0.5.0 stored them.
+const DELETE_DESIGNS: &str = "DELETE FROM document WHERE type = 'card_design'";
 
 #[test]
 fn a_headline_replaces_its_photo_in_each_accounts_size_and_an_account_added_later_gets_its_own() {
@@ -168,7 +209,7 @@ fn a_saved_template_gives_its_look_and_texts_and_mistakes_are_named() {
 
 #[test]
 fn retention_keeps_a_cards_photo_until_the_card_has_gone() {
-    let (_folder, _, clock, app) = ada::start();
+    let (folder, _, clock, app) = ada::start();
     let photo = ada::import(&app, "loaf.png", &picture::png(80, 60, 1)).unwrap()["id"].take();
     let made = ask(&app, "render_card", json!({ "fields": { "headline": "Quinces" }, "photo": photo }));
     let picture = &made["images"][0]["media"];
@@ -183,6 +224,8 @@ fn retention_keeps_a_cards_photo_until_the_card_has_gone() {
     assert_eq!(kept_after_retention(), [true, false]);
     assert_eq!(kept_after_retention(), [false, false]);
     assert_eq!(app.call("render_card", json!({ "card": made["card"]["id"] })).unwrap_err().code, "not_found");
+    app.end();
+    assert_eq!(change_database(folder.path(), DELETE_DESIGNS), 0, "the design has gone with its card");
 }
 
 #[test]
@@ -194,6 +237,7 @@ fn a_teammate_edits_a_card_with_its_photo() {
     let persona = add_persona(&ada, "Harbour", &json!([x]));
     let photo = ada::import(&ada, "loaf.png", &picture::png(80, 60, 1)).unwrap()["id"].take();
     let post = write(&ada, &persona, &["Rye is back."], std::slice::from_ref(&x));
+    ada.ask("save_look", json!({ "persona": persona, "look": "poster" }));
     ada.ask("render_card", json!({ "fields": { "headline": "Rye is back" }, "photo": photo, "post": post }));
     testkit::until("Ben can draw the card, with the photo from the server", ada::LONG, || {
         ada.settles();
@@ -208,6 +252,20 @@ fn a_teammate_edits_a_card_with_its_photo() {
     assert_eq!(image["alt"], "Rye is back. From six");
     let card = ada.ask("find_cards", json!({ "media": [image["media"]] }))[0]["card"]["text"].take();
     assert_eq!((&card["persona"], &card["slides"][0]["photo"]), (&persona, &photo));
+
+    let before = design_of(&ada, &card_of(&ada, &post));
+    assert_eq!(before["look"], "poster");
+    ben.ask("next_design", json!({ "post": post }));
+    ada.ask("save_look", json!({ "persona": persona, "look": "clean" }));
+    for laptop in [&ben, &ada, &ben] {
+        laptop.settles();
+    }
+    assert_ne!(design_of(&ada, &card_of(&ada, &post))["designs"], before["designs"]);
+    assert_eq!(ben.ask("redraw_cards", json!({ "persona": persona }))["posts"], json!([post]));
+    ben.settles();
+    ada.settles();
+    assert_eq!(design_of(&ada, &card_of(&ada, &post))["look"], "clean");
+    assert_eq!(ada.ask("list_cards_to_redraw", json!({ "persona": persona }))["posts"], json!([]));
 }
 
 #[test]
@@ -219,12 +277,14 @@ fn a_card_stays_editable_when_its_post_moves_to_an_organisation() {
     ada.ask("open_team", json!({ "organisation": null }));
     let photo = ada::import(&ada, "loaf.png", &picture::png(80, 60, 1)).unwrap()["id"].take();
     let post = write(&ada, &Value::Null, &["Rye is back."], &[]);
-    let made = ada.ask("render_card", json!({ "fields": { "headline": "Rye" }, "photo": photo, "post": post }));
+    let card = json!({ "fields": { "headline": "Rye" }, "photo": photo, "post": post });
+    let made = ada.ask("render_design", json!({ "card": card, "look": "classic" }));
     ada.ask("bring_to_team", json!({ "organisation": organisation, "posts": [post], "keep": false }));
     ada.ask("open_team", json!({ "organisation": organisation }));
     let card = ada.ask("find_cards", json!({ "media": [made["images"][0]["media"]] }))[0]["card"]["id"].take();
     let edited = ada.ask("render_card", json!({ "card": card, "fields": { "text": "From six" } }));
     assert_eq!(edited["card"]["text"]["slides"][0]["photo"], photo);
+    assert_eq!(design_of(&ada, &edited["card"])["look"], "classic");
 }
 
 #[test]

@@ -28,7 +28,8 @@ const UNSCOPED: &str = "
     list_oauth_apps list_webhooks list_webhook_deliveries get_plan get_subscription preview_plan_change get_brand
     get_white_label list_client_links get_phone_link list_guests list_guest_links list_audit export_audit
     get_conversation list_conversation_viewers get_job_log save_images get_machine_backup get_alarms get_phone_posts
-    preview_posts_change get_headline_font find_cards get_file_texts list_countries";
+    preview_posts_change get_headline_font find_cards get_file_texts list_countries
+    get_look preview_look get_card_design list_cards_to_redraw";
 
 /// They need a model or a file.
 const NOT_RUN: [&str; 5] =
@@ -76,6 +77,7 @@ fn no_reading_command_shows_another_personas_part_of_the_sample() {
             json!({ "from": today - jiff::Span::new().days(20), "to": today + jiff::Span::new().days(20), "filter": {} })
         }
         "preview_card" => json!({ "slide": { "template": "statement" }, "side": 200 }),
+        "preview_design" => json!({ "card": { "slide": { "template": "statement" }, "side": 200 } }),
         "get_campaign_results" => json!({ "campaign": campaign }),
         "export_posts" => json!({ "filter": {}, "format": "table" }),
         "export_report" => json!({ "format": "csv" }),

@@ -31,6 +31,7 @@ pub fn largest_request(command: &str) -> usize {
         contract::metrics_import::ImportMetrics::NAME | contract::facts::ImportFact::NAME => LARGEST_TABLE,
         contract::plugins::InstallPlugin::NAME | contract::dates::ImportCalendar::NAME => LARGEST_TABLE,
         contract::week_brief::DraftPiece::NAME => LARGEST_TABLE,
+        contract::looks::PreviewLook::NAME => LARGEST_PIECE,
         _ => LARGEST,
     }
 }

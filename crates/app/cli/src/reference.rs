@@ -26,7 +26,7 @@ const TOPICS: &[(&str, &[&str])] = &[
         &["publishing", "upcoming", "overdue", "edits", "reposts", "remote_scheduling", "alarms", "stay_awake"],
     ),
     ("Import and export", &["import", "service_import", "export", "transfers"]),
-    ("Library and cards", &["library", "photos", "photo_groups", "image_cards", "attachments", "pictures"]),
+    ("Library and cards", &["library", "photos", "photo_groups", "image_cards", "looks", "attachments", "pictures"]),
     ("Videos", &["videos", "video_editor", "playback", "ffmpeg"]),
     ("Accounts", &["accounts", "connection_check", "services", "network", "organisation_apps", "media_host"]),
     ("Personas and facts", &["personas", "website", "owners", "audiences", "facts", "dates"]),

@@ -145,7 +145,7 @@ async fn make_carousel(call: &Call, command: MakeCarousel) -> Result<CarouselMad
     if let Some(first) = slides.first_mut() {
         first.photo = photo;
     }
-    let mut rendered = render(call, &RenderCard { slides, style, persona, ..RenderCard::default() }, &to).await?;
+    let mut rendered = render(call, &RenderCard { slides, style, persona, ..RenderCard::default() }, None, &to).await?;
     let (card, mut unchanged) = (&rendered.card.text, Vec::new());
     if is_from_post {
         unchanged = card.replace_text(&mut to.draft, &to.accounts, None);

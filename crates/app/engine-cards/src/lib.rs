@@ -2,12 +2,20 @@
 
 mod brand;
 mod carousel;
+mod change;
 mod contact_sheet;
 mod draw;
 mod find;
+mod looks;
+mod painter;
 mod photos;
 mod pictures;
+mod planned;
+mod preview;
+mod recipe;
+mod redraw;
 mod render;
+mod swap;
 mod templates;
 
 pub use cards::font_families;
@@ -19,8 +27,10 @@ pub use self::brand::Branding;
 pub use self::contact_sheet::contact_sheet;
 pub use self::draw::alt_text;
 pub use self::find::cards_shown_by;
-pub use self::pictures::draw_sizes;
-pub use self::render::add_card;
+pub use self::pictures::{Added, draw_sizes};
+pub use self::planned::has_chosen_picture;
+pub use self::recipe::Recipe;
+pub use self::render::{add_card, add_designed_card};
 
 /// Marks this crate's command handlers.
 #[derive(Debug)]

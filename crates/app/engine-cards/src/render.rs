@@ -3,24 +3,25 @@
 use std::collections::BTreeSet;
 
 use contract::ApiError;
-use contract::image_cards::{CardRendered, CardWarning, RenderCard};
+use contract::image_cards::{CardRendered, RenderCard};
+use contract::looks::RenderDesign;
 use contract::posts::Written;
 use domain::account::Account;
 use domain::document::image_card::ImageCard;
-use domain::document::{FieldError, Problem, Typed, Write};
-use domain::id::{AccountId, DocumentId, MediaId, PostId};
+use domain::document::{FieldError, Problem};
+use domain::id::{AccountId, MediaId, PostId};
 use domain::image_cards::{CardSize, Slide, Spot, Style, persona_for, sizes_for};
+use domain::looks::{Design, Look, follows_look};
 use domain::media::Media;
-use domain::post::{Draft, Image, Post, Target};
+use domain::post::{Draft, Post, Target};
 use domain::{Mutation, Reject};
-use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
-use engine_core::errors::{bad_field, internal, storage};
+use engine_core::errors::{bad_field, storage};
 
-use crate::draw::{alt_text, prepared};
-use crate::pictures::draw_sizes;
+use crate::draw::{Prepared, prepared};
+use crate::recipe::{Recipe, without_template_style};
 use crate::templates::{self, built_in, check_fields};
-use crate::{brand, cards_shown_by, invalid};
+use crate::{brand, cards_shown_by, invalid, looks};
 
 /// Whom a card is for: a post, or some accounts.
 pub(crate) struct Destination {
@@ -76,16 +77,13 @@ async fn design(call: &Call, command: &RenderCard, earlier: &ImageCard) -> Resul
         slide.template = template.template;
         own_style = if template.name.is_empty() { own_style } else { template.style };
     }
-    if photo.is_some() && matches!(built_in(&slide.template)?.photo, cards::PhotoUse::None) {
-        return Err(bad_field("photo", "This template shows no photo. Use headline or photo_panel."));
-    }
     slide.fields.extend(fields.clone());
     let slide = Slide { photo: photo.or(slide.photo), focus: focus.unwrap_or(slide.focus), ..slide };
     Ok((vec![slide], style.unwrap_or(own_style)))
 }
 
 /// Checks the slides, and returns their card without pictures.
-async fn new_card(call: &Call, slides: Vec<Slide>, style: Style) -> Result<ImageCard, ApiError> {
+async fn new_card(call: &Call, slides: Vec<Slide>, style: Style, is_in_look: bool) -> Result<ImageCard, ApiError> {
     if slides.len() > ImageCard::SLIDES_MAX {
         return Err(invalid(FieldError::new("slides", Problem::TooMany { limit: ImageCard::SLIDES_MAX })));
     }
@@ -93,78 +91,66 @@ async fn new_card(call: &Call, slides: Vec<Slide>, style: Style) -> Result<Image
     for slide in slides {
         let template = built_in(slide.template.trim())?;
         check_fields(template, &slide.fields)?;
-        let (slide, photo_alt) = prepared(call, slide).await?;
+        let Prepared { slide, alt, .. } = prepared(call, slide, is_in_look).await?;
         if let Some(field) = template.fields.iter().find(|one| one.required && slide.lacks(&one.id)) {
             return Err(invalid(FieldError::new(&field.id, Problem::Empty)));
         }
-        card.alts.push(alt_text(&slide, &photo_alt)?);
+        card.alts.push(alt);
         card.slides.push(slide);
     }
     Ok(card)
 }
 
-struct Drawn {
-    card: ImageCard,
-    warnings: Vec<CardWarning>,
-    undo: Option<u64>,
+/// What `render_design` adds to `render_card`.
+pub(crate) struct Chosen {
+    look: Option<Look>,
+    designs: Vec<Design>,
 }
 
-/// Draws the sizes that the card lacks, and adds them to it and to the library.
-async fn draw(call: &Call, mut card: ImageCard, sizes: Vec<CardSize>) -> Result<Drawn, ApiError> {
-    let (folder, now, branding) = (call.engine.content_folder(), call.engine.now(), brand::of(call).await?);
-    let place = call.host.image_places().acquire().await.map_err(|error| internal(&error))?;
-    let drawing = blocking(move || {
-        let (files, warnings) = draw_sizes(&folder, &mut card, branding, &sizes, now)?;
-        Ok::<_, ApiError>((card, files, warnings))
-    });
-    let (card, media, warnings) = drawing.await??;
-    drop(place);
-    if media.is_empty() {
-        return Ok(Drawn { card, warnings, undo: None });
+/// Each slide's design: the one that is `given`, or else what it had in the earlier card.
+fn designs(slides: &[Slide], given: &[Design], earlier: &Recipe) -> Result<Vec<Design>, ApiError> {
+    if given.len() > slides.len() {
+        return Err(invalid(FieldError::new("designs", Problem::TooMany { limit: slides.len() })));
     }
-    let undo = match call.engine.mutate(Mutation::ImportMedia { media }).await {
-        Err(error) if error.reject.as_deref() == Some(&Reject::Exists) => None,
-        done => done?.undo(),
+    let design = |(index, slide): (usize, &Slide)| match given.get(index) {
+        Some(design) => design.clone().checked().map_err(invalid),
+        None => Ok(earlier.design_for(slide, index)),
     };
-    Ok(Drawn { card, warnings, undo })
+    slides.iter().enumerate().map(design).collect()
 }
 
-/// Stores a drawn card. Drawing the same card again, such as after a lost reply, adds no second one.
-async fn store(call: &Call, card: ImageCard) -> Result<Typed<ImageCard>, ApiError> {
-    let engine = &call.engine;
-    let files: Vec<MediaId> = card.pictures.iter().map(|picture| picture.media).collect();
-    let is_same = |known: &Typed<ImageCard>| {
-        let ImageCard { persona, slides, style, size, .. } = &known.text;
-        (persona, slides, style, size) == (&card.persona, &card.slides, &card.style, &card.size)
-            && files.iter().any(|file| known.text.picture(*file).is_some())
+/// The card that a request describes, without pictures.
+async fn recipe(
+    call: &Call,
+    command: &RenderCard,
+    chosen: Option<&Chosen>,
+    earlier: &Recipe,
+) -> Result<Recipe, ApiError> {
+    let mut start = earlier.card.clone();
+    if chosen.is_some() {
+        start.style = without_template_style(start.style);
+    }
+    let (slides, style) = design(call, command, &start).await?;
+    let is_older_than_looks = command.card.is_some() && earlier.design.is_none() && chosen.is_none();
+    let is_in_look = follows_look(style) && !is_older_than_looks;
+    let card = ImageCard { size: command.size.or(start.size), ..new_card(call, slides, style, is_in_look).await? };
+    if command.photo.is_some() && card.slides.iter().all(|slide| slide.photo.is_none()) {
+        return Err(bad_field("photo", "This template shows no photo. Use headline or photo_panel."));
+    }
+    if is_older_than_looks && follows_look(style) {
+        return Ok(Recipe { card, design: None });
+    }
+    let look = match chosen.and_then(|chosen| chosen.look).or(earlier.look()) {
+        Some(look) => look,
+        None => looks::of(call).await?,
     };
-    let write = match engine.cards_with(&files).await?.into_iter().rfind(is_same) {
-        Some(known) if card.pictures.iter().all(|picture| known.text.pictures.contains(picture)) => return Ok(known),
-        Some(known) => {
-            let others = known.text.pictures.iter().filter(|picture| !card.pictures.contains(picture));
-            let pictures = card.pictures.iter().chain(others).copied().collect();
-            Write::edit(known.id, &ImageCard { pictures, ..card }, Some(&known.text))
-        }
-        None => Write::add(DocumentId::new(engine.fresh_id()?), &card),
-    };
-    let id = write.document;
-    engine.mutate(Mutation::WriteDocument(write)).await?;
-    Ok(engine.document(id).await?.ok_or(Reject::NotFound)?)
+    let given = chosen.map(|chosen| chosen.designs.as_slice()).unwrap_or_default();
+    let designs = designs(&card.slides, given, earlier)?;
+    Ok(Recipe::new(card, look, designs))
 }
 
-/// Makes the card that `command` describes. It leaves the post to the caller.
-pub(crate) async fn render(call: &Call, command: &RenderCard, to: &Destination) -> Result<CardRendered, ApiError> {
-    let earlier = match command.card {
-        Some(id) => call.engine.document::<ImageCard>(id).await?.ok_or(Reject::NotFound)?.text,
-        None => ImageCard::default(),
-    };
-    let persona = match command.card {
-        Some(_) => command.persona.or(earlier.persona),
-        None => command.persona.or(persona_for(&to.draft, &to.accounts)).or(call.persona()),
-    };
-    let call = &call.for_persona(persona).await?;
-    let (slides, style) = design(call, command, &earlier).await?;
-    let mut card = ImageCard { size: command.size.or(earlier.size), ..new_card(call, slides, style).await? };
+/// The sizes to draw, without repeats. Never empty.
+fn wanted_sizes(command: &RenderCard, to: &Destination, card: &ImageCard, earlier: &ImageCard) -> Vec<CardSize> {
     let for_accounts = (!to.accounts.is_empty()).then(|| sizes_for(&to.draft, &to.accounts, card.slides.len()));
     let mut wanted: Vec<CardSize> = command.sizes.iter().copied().chain(for_accounts.into_iter().flatten()).collect();
     if let Some(size) = card.size {
@@ -177,24 +163,57 @@ pub(crate) async fn render(call: &Call, command: &RenderCard, to: &Destination) 
     if wanted.is_empty() {
         wanted.push(CardSize::default());
     }
-    // a request for more sizes leaves the pictures that posts already show as they are, even if the brand has changed
-    let RenderCard { sizes, accounts, card: id, post, .. } = command.clone();
-    if *command == (RenderCard { sizes, accounts, card: id, post, ..RenderCard::default() }) {
-        let files = call.engine.store.media(&earlier.media).await.map_err(storage)?;
-        card.pictures = earlier.pictures;
-        card.pictures.retain(|picture| files.iter().any(|file| file.id == picture.media));
-    }
-    let first = wanted.first().copied();
-    let Drawn { card, warnings, undo } = draw(call, card, wanted).await?;
-    let image = |(slide, alt): (usize, &String)| {
-        let picture = card.pictures_of(slide).find(|picture| Some(picture.size) == first)?;
-        Some(Image { media: picture.media, alt: alt.clone() })
+    wanted
+}
+
+/// Makes the card that `command` describes. It leaves the post to the caller.
+#[boxed::boxed]
+pub(crate) async fn render(
+    call: &Call,
+    command: &RenderCard,
+    chosen: Option<&Chosen>,
+    to: &Destination,
+) -> Result<CardRendered, ApiError> {
+    let earlier = match command.card {
+        Some(id) => Recipe::of(&call.engine, call.engine.document(id).await?.ok_or(Reject::NotFound)?).await?,
+        None => Recipe::default(),
     };
-    let images = card.alts.iter().enumerate().filter_map(image).collect();
-    let card = store(call, card).await?;
-    let pictures: Vec<MediaId> = card.text.pictures.iter().map(|picture| picture.media).collect();
-    let files = call.engine.store.media(&pictures).await.map_err(storage)?;
-    Ok(CardRendered { card, images, files, warnings, post: None, undo })
+    let persona = match command.card {
+        Some(_) => command.persona.or(earlier.card.persona),
+        None => command.persona.or(persona_for(&to.draft, &to.accounts)).or(call.persona()),
+    };
+    let call = &call.for_persona(persona).await?;
+    let mut recipe = recipe(call, command, chosen, &earlier).await?;
+    let branding = brand::of(call).await?;
+    recipe.note_brand(&branding);
+    let wanted = wanted_sizes(command, to, &recipe.card, &earlier.card);
+    // a request for more sizes leaves the pictures that posts already show as they are, even if the brand has changed
+    let RenderCard { sizes, accounts, card, post, .. } = command.clone();
+    let keeps_design = chosen.is_none_or(|chosen| chosen.look.is_none() && chosen.designs.is_empty());
+    if *command == (RenderCard { sizes, accounts, card, post, ..RenderCard::default() })
+        && keeps_design
+        && recipe.look() == earlier.look()
+    {
+        let files = call.engine.store.media(&earlier.card.media).await.map_err(storage)?;
+        recipe.design = earlier.design;
+        recipe.card.pictures = earlier.card.pictures;
+        recipe.card.pictures.retain(|picture| files.iter().any(|file| file.id == picture.media));
+    }
+    recipe.make(call, branding, &wanted).await
+}
+
+async fn add(
+    call: &Call,
+    draft: &mut Draft,
+    command: &RenderCard,
+    chosen: Option<&Chosen>,
+) -> Result<CardRendered, ApiError> {
+    let mut known = call.engine.accounts().await?;
+    let accounts = draft.targets.iter().filter_map(|target| known.remove(&target.account)).collect();
+    let to = Destination { post: None, draft: draft.clone(), accounts };
+    let rendered = render(call, command, chosen, &to).await?;
+    rendered.card.text.place(draft, &to.accounts, &Spot::default());
+    Ok(rendered)
 }
 
 /// Draws a card for a draft that isn't stored yet, and puts it into the draft in each account's size.
@@ -203,12 +222,21 @@ pub(crate) async fn render(call: &Call, command: &RenderCard, to: &Destination) 
 /// Those of `render_card`.
 #[boxed::boxed]
 pub async fn add_card(call: &Call, draft: &mut Draft, command: RenderCard) -> Result<CardRendered, ApiError> {
-    let mut known = call.engine.accounts().await?;
-    let accounts = draft.targets.iter().filter_map(|target| known.remove(&target.account)).collect();
-    let to = Destination { post: None, draft: draft.clone(), accounts };
-    let rendered = render(call, &command, &to).await?;
-    rendered.card.text.place(draft, &to.accounts, &Spot::default());
-    Ok(rendered)
+    add(call, draft, &command, None).await
+}
+
+/// As [`add_card`], with a design for each slide.
+///
+/// # Errors
+/// Those of `render_design`.
+#[boxed::boxed]
+pub async fn add_designed_card(
+    call: &Call,
+    draft: &mut Draft,
+    command: RenderDesign,
+) -> Result<CardRendered, ApiError> {
+    let RenderDesign { card, look, designs } = command;
+    add(call, draft, &card, Some(&Chosen { look, designs })).await
 }
 
 /// The files in the draft that a new card replaces: the earlier card, or else its photo, with their copies.
@@ -226,9 +254,19 @@ async fn replaced(call: &Call, command: &RenderCard, draft: &Draft) -> Result<BT
 
 #[handler]
 async fn render_card(call: &Call, command: RenderCard) -> Result<CardRendered, ApiError> {
+    render_into_post(call, command, None).await
+}
+
+#[handler]
+async fn render_design(call: &Call, command: RenderDesign) -> Result<CardRendered, ApiError> {
+    let RenderDesign { card, look, designs } = command;
+    render_into_post(call, card, Some(&Chosen { look, designs })).await
+}
+
+async fn render_into_post(call: &Call, command: RenderCard, chosen: Option<&Chosen>) -> Result<CardRendered, ApiError> {
     let mut to = Destination::of(call, command.post, &command.accounts).await?;
     let mut replaces = replaced(call, &command, &to.draft).await?;
-    let rendered = render(call, &command, &to).await?;
+    let rendered = render(call, &command, chosen, &to).await?;
     let card = &rendered.card.text;
     let shown: BTreeSet<MediaId> = to.draft.images().into_iter().filter(|file| card.picture(*file).is_some()).collect();
     if !shown.is_empty() && replaces.iter().all(|file| card.picture(*file).is_some()) {

@@ -8,6 +8,7 @@ use contract::teams::{BringToTeam, Brought, PutBack, Sync, TakeBackFromTeam};
 use contract::{ApiError, Code};
 use domain::account::Account;
 use domain::document::Write;
+use domain::document::card_design::CardDesign;
 use domain::document::image_card::ImageCard;
 use domain::id::{AccountId, MediaId, OrganisationId, PersonaId, PostId};
 use domain::mutation::PostsChange;
@@ -255,6 +256,10 @@ impl<'a> Going<'a> {
                 None => {
                     for photo in there.slides.iter().filter_map(|slide| slide.photo) {
                         self.carry(photo, draft.persona).await?;
+                    }
+                    if let Some(design) = self.own.document::<CardDesign>(CardDesign::id_of(card.id)).await? {
+                        let there = CardDesign { persona: draft.persona, ..design.text };
+                        self.team.mutate(Mutation::WriteDocument(Write::edit(design.id, &there, None))).await?;
                     }
                     Write::add(card.id, &there)
                 }

@@ -25,6 +25,8 @@ const USING_FILES: [&str; 9] =
     ["post", "series", "idea", "snippet", "entry", "persona", "account", "document", "media"];
 const DELETE_CARDS_WITHOUT_PICTURES: &str = "DELETE FROM document WHERE type = 'image_card' AND NOT EXISTS (SELECT 1 \
     FROM json_each(document.data, '$.body.pictures') AS picture JOIN media ON media.id = picture.value ->> 'media')";
+const DELETE_DESIGNS_WITHOUT_CARDS: &str = "DELETE FROM document WHERE type = 'card_design' \
+    AND data ->> '$.body.card' NOT IN (SELECT id FROM document WHERE type = 'image_card')";
 const DELETE_SUBTITLES_WITHOUT_FILES: &str =
     "DELETE FROM document WHERE type = 'subtitles' AND data ->> '$.body.video' NOT IN (SELECT id FROM media)";
 const DELETE_NOTES_WITHOUT_FILES: &str =
@@ -133,6 +135,7 @@ async fn delete(connection: &DatabaseConnection, cutoffs: &Cutoffs, batch: Batch
     }
     if matches!(batch, Batch::Files(_)) {
         db.execute_unprepared(DELETE_CARDS_WITHOUT_PICTURES).await?;
+        db.execute_unprepared(DELETE_DESIGNS_WITHOUT_CARDS).await?;
         db.execute_unprepared(DELETE_NOTES_WITHOUT_FILES).await?;
         db.execute_unprepared(DELETE_SUBTITLES_WITHOUT_FILES).await?;
     }

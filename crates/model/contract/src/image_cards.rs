@@ -101,7 +101,7 @@ pub struct CardPreview {
     pub warnings: Vec<CardWarning>,
 }
 
-/// Draws a card in the persona's brand and adds it to the library. `template` and `fields` are enough.
+/// Draws a card in the persona's brand and look, and adds it to the library. `template` and `fields` are enough.
 ///
 /// To edit a card, give `card` and only what changes. The result is a new card, and posts that show the old one keep it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -116,6 +116,7 @@ pub struct RenderCard {
     pub focus: Option<Focus>,
     /// For a carousel: all of its slides, instead of the four fields above.
     pub slides: Vec<Slide>,
+    /// With a `scheme`, `align` or `typeface`, the template draws the card instead of the look.
     pub style: Option<Style>,
     /// By default that of the card, the post or the accounts.
     pub persona: Option<PersonaId>,

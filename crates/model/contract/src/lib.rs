@@ -47,6 +47,7 @@ pub mod instagram_grid;
 pub mod language;
 pub mod library;
 pub mod listening;
+pub mod looks;
 pub mod machine;
 pub mod machine_backup;
 pub mod many;

@@ -166,6 +166,8 @@ macro_rules! commands {
             week_plan::SchedulePlannedDrafts => week_plan::PlannedDraftsScheduled, "schedule_planned_drafts", Writes[Posts, Jobs, Ideas];
             week_plan::ListPlanLessons => week_plan::PlanLessons, "list_plan_lessons", Reads[Posts, Documents];
             week_plan::ForgetPlanLessons => program::Saved, "forget_plan_lessons", Writes[Documents];
+            looks::GetSuggestedName => Option<String>, "get_suggested_name", Reads[Documents, Personas];
+            looks::AnswerSuggestedName => program::Saved, "answer_suggested_name", Writes[Personas, Accounts, Posts, Queues, Media, Documents];
             assistant::CheckVoice => assistant::VoiceCheck, "check_voice", Reads[Documents];
             ask::AskAssistant => ask::ChatTurn, "ask_assistant", Writes[Assistant];
             ask::GetAssistantChat => Vec<ask::ChatTurn>, "get_assistant_chat", Reads[Assistant, Posts, Ideas];
@@ -413,6 +415,7 @@ macro_rules! commands {
             attachments::SaveVideoFrame => attachments::FileAdded, "save_video_frame", Writes[Media];
             library::AddMedia => program::Saved, "add_media", Writes[Media];
             library::FitImage => library::ImageFitted, "fit_image", Writes[Media];
+            looks::FitPhoto => library::ImageFitted, "fit_photo", Writes[Media];
             photo_groups::ReadPhoto => domain::id::MediaId, "read_photo", Writes[];
             photo_groups::AddPhotos => photo_groups::PhotosAdded, "add_photos", Writes[Media, Documents];
             photo_groups::ListPhotoGroups => Vec<photo_groups::PhotoGroupView>, "list_photo_groups", Reads[Media, Documents];
@@ -436,6 +439,16 @@ macro_rules! commands {
             image_cards::FindCards => Vec<image_cards::FoundCard>, "find_cards", Reads[Documents, Media];
             image_cards::GetFileTexts => image_cards::FileTexts, "get_file_texts", Reads[Documents, Media];
             image_cards::ListOutdatedCards => Vec<image_cards::OutdatedCard>, "list_outdated_cards", Reads[Documents, Media, Personas];
+            looks::GetLook => domain::looks::Look, "get_look", Reads[Documents];
+            looks::SaveLook => program::Saved, "save_look", Writes[Documents];
+            looks::PreviewLook => image_cards::CardPreview, "preview_look", Reads[Documents, Personas];
+            looks::GetCardDesign => Option<domain::document::card_design::CardDesign>, "get_card_design", Reads[Documents];
+            looks::PreviewDesign => looks::DesignPreview, "preview_design", Reads[Documents, Personas];
+            looks::RenderDesign => image_cards::CardRendered, "render_design", Writes[Media, Documents, Posts];
+            looks::NextDesign => looks::PictureChanged, "next_design", Writes[Media, Documents, Posts, Jobs];
+            looks::ChangePhoto => looks::PictureChanged, "change_photo", Writes[Media, Documents, Posts, Jobs];
+            looks::ListCardsToRedraw => looks::CardsToRedraw, "list_cards_to_redraw", Reads[Documents, Personas, Posts];
+            looks::RedrawCards => looks::CardsRedrawn, "redraw_cards", Writes[Media, Documents, Posts, Jobs];
             library::EditMedia => program::Saved, "edit_media", Writes[Media];
             library::FileMedia => program::Saved, "file_media", Writes[Media];
             library::ShareMedia => library::PublicAddress, "share_media", Writes[Team];

@@ -44,6 +44,7 @@ mod json;
 mod kind;
 pub mod language;
 pub mod link_tags;
+pub mod looks;
 pub mod media;
 pub mod mentions;
 pub mod merge;

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use contract::ApiError;
 use domain::automation::Managed as _;
+use domain::document::card_design::CardDesign;
 use domain::document::image_card::ImageCard;
 use domain::document::subtitles::Subtitles;
 use domain::entry::EntryKind;
@@ -104,12 +105,15 @@ impl Gathered {
         media.retain(|id, _| shown.contains(id));
         shown.extend(media.values().filter_map(|file| Some(file.made_from?.media)));
         let audiences = BTreeSet::from_iter(posts.iter().filter_map(|post| post.draft.audience));
+        let cards = documents.iter().filter_map(|document| document.read::<ImageCard>());
+        let cards = cards.filter(|card| card.text.pictures.iter().any(|picture| shown.contains(&picture.media)));
+        let cards = BTreeSet::from_iter(cards.flat_map(|card| [card.id, CardDesign::id_of(card.id)]));
         documents.retain(|document| {
             let is_used = || {
-                let pictures = document.read::<ImageCard>().into_iter().flat_map(|card| card.text.pictures);
                 let video = document.read::<Subtitles>().and_then(|subtitles| subtitles.text.video);
                 audiences.contains(&document.id)
-                    || pictures.map(|one| one.media).chain(video).any(|file| shown.contains(&file))
+                    || cards.contains(&document.id)
+                    || video.is_some_and(|file| shown.contains(&file))
             };
             is_theirs(document.scope.personas().first().copied(), &document.owners)
                 || (document.home().personas().is_empty() && is_used())

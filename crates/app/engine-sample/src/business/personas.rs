@@ -4,12 +4,13 @@ use contract::program::Language;
 use domain::document::Write;
 use domain::document::audience::Audience;
 use domain::document::brand::Brand;
-use domain::document::headline_font::HeadlineFont;
 use domain::document::persona_brand::PersonaBrand;
+use domain::document::persona_look::PersonaLook;
 use domain::document::report_preset::{ReportPeriod, ReportPreset};
 use domain::document::voice::Voice;
 use domain::id::{DocumentId, PersonaId, QueueId};
 use domain::job::plus;
+use domain::looks::Look;
 use domain::people::{PersonaColor, PersonaText};
 use domain::queue::{Day, QueueText, Slot};
 use domain::{Mutation, Reject};
@@ -38,14 +39,17 @@ impl Persona {
         DocumentId::new(fixed(b'U', self as u8))
     }
 
+    pub(super) fn look(self) -> Look {
+        PROFILES.iter().find(|profile| profile.persona == self).map(|profile| profile.look).unwrap_or_default()
+    }
+
     pub(super) fn branding(self, language: Language, library: &Library) -> Branding {
         let branding = |profile: &Profile| Branding {
             name: pick(language, profile.name).to_owned(),
             logo: library.get(&profile.logo).map(|logo| logo.id),
             colors: PersonaBrand { colours: profile.colours.map(str::to_owned).into(), ..PersonaBrand::default() }
                 .rgb(),
-            font: String::new(),
-            headline_font: profile.headline_font.to_owned(),
+            ..Branding::default()
         };
         PROFILES.iter().find(|profile| profile.persona == self).map(branding).unwrap_or_default()
     }
@@ -59,7 +63,7 @@ struct Profile {
     color: PersonaColor,
     logo: Photo,
     colours: [&'static str; 2],
-    headline_font: &'static str,
+    look: Look,
     channels: &'static [Channel],
     voice: Both,
     dos: Both,
@@ -81,7 +85,7 @@ const PROFILES: [Profile; 3] = [
         color: PersonaColor::Clay,
         logo: Photo::Logo,
         colours: ["#b84a31", "#e9b44c"],
-        headline_font: HeadlineFont::BUNDLED,
+        look: Look::Soft,
         channels: &[Channel::Instagram, Channel::X, Channel::LinkedIn],
         voice: ["Friendly and specific, like a good barista. We explain without showing off.", "Freundlich und konkret, wie an der Theke. Wir erklären, ohne zu belehren, und duzen unsere Gäste."],
         dos: ["Say “we”|Give grams, times and prices", "„Wir“ sagen|Gramm, Zeiten und Preise nennen"],
@@ -100,7 +104,7 @@ const PROFILES: [Profile; 3] = [
         color: PersonaColor::Sea,
         logo: Photo::Logo,
         colours: ["#1f5f7a", "#b84a31"],
-        headline_font: "Inter",
+        look: Look::Poster,
         channels: &[Channel::LinkedIn],
         voice: ["Practical and direct. Lead with what it saves or earns a business.", "Sachlich und direkt. Zuerst steht, was ein Betrieb davon hat. Wir siezen."],
         dos: ["Use real numbers|End with one clear next step", "Echte Zahlen nennen|Mit einem klaren nächsten Schritt enden"],
@@ -119,7 +123,7 @@ const PROFILES: [Profile; 3] = [
         color: PersonaColor::Fern,
         logo: Photo::Portrait,
         colours: ["#3d6b45", "#d9c7a3"],
-        headline_font: HeadlineFont::BUNDLED,
+        look: Look::Editorial,
         channels: &[Channel::FounderLinkedIn, Channel::FounderBluesky],
         voice: ["First person, honest, one lesson per post. No hashtags.", "Ich-Form, ehrlich, eine Erkenntnis pro Beitrag. Keine Hashtags."],
         dos: ["Admit mistakes|Credit the team by name", "Fehler zugeben|Das Team beim Namen nennen"],
@@ -198,10 +202,11 @@ impl Builder {
             colours: profile.colours.map(str::to_owned).into(),
             ..no_brand.clone()
         };
-        let [font, no_font] = [profile.headline_font, ""].map(|family| HeadlineFont::new(persona, family));
+        let no_look = PersonaLook { persona: Some(persona), look: None };
+        let look = PersonaLook { look: Some(profile.look), ..no_look.clone() };
         [
             Mutation::AddPersona { persona, text },
-            Mutation::WriteDocument(Write::edit(HeadlineFont::id_of(persona), &font, Some(&no_font))),
+            Mutation::WriteDocument(Write::edit(PersonaLook::id_of(persona), &look, Some(&no_look))),
             Mutation::WriteDocument(Write::edit(PersonaBrand::id_of(persona), &brand, Some(&no_brand))),
             Mutation::WriteDocument(Write::edit(Voice::id_of(persona), &voice, Some(&blank))),
             Mutation::WriteDocument(Write::add(profile.persona.audience(), &audience)),

@@ -25,7 +25,7 @@ const FIRST_DAY: i64 = 5;
 #[derive(Debug)]
 struct Planned {
     kind: TopicKind,
-    /// Without one it gets a card.
+    /// A card may take its place.
     photos: &'static [Photo],
     /// The user edited and kept it.
     edited: bool,
@@ -94,7 +94,7 @@ impl Builder {
             topic: Topic { kind: planned.kind, source, origin, reason, ..Topic::default() },
             text: proposed.base.words(),
             hash: Proposal::hash_of(&proposed),
-            picture: Some(if planned.photos.is_empty() { PictureKind::Card } else { PictureKind::Photo }),
+            picture: Some(if Self::has_card(&post) { PictureKind::Card } else { PictureKind::Photo }),
             model: "sample".to_owned(),
             problems: Vec::new(),
             warnings: Vec::new(),

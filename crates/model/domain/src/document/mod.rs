@@ -138,6 +138,10 @@ types! {
         event_calendar::EventCalendar, "event_calendar", Named;
         holiday_choice::HolidayChoice, "holiday_choice", Named;
         headline_font::HeadlineFont, "headline_font", Named;
+        persona_look::PersonaLook, "persona_look", Named;
+        card_design::CardDesign, "card_design", Named;
+        chosen_picture::ChosenPicture, "chosen_picture", Named;
+        name_suggestion::NameSuggestion, "name_suggestion", Named;
     ]
 }
 

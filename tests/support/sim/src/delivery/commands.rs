@@ -52,15 +52,16 @@ pub const UNRELATED: &str = "
     edit_comment delete_comment resolve_comment dismiss_reply_burst create_automation_webhook draft_reply
     read_card save_contact delete_contact save_snippet delete_snippet draft_template save_entry delete_entry
     set_idea_day draft_week cancel_draft_week keep_planned_draft move_planned_draft replace_planned_draft
-    discard_planned_drafts forget_plan_lessons import_week_plan draft_piece
+    discard_planned_drafts forget_plan_lessons import_week_plan draft_piece answer_suggested_name
     save_idea move_idea delete_idea draft_idea save_column move_column delete_column save_search delete_search
     run_searches add_competitor delete_competitor collect_competitors add_catalogue remove_catalogue
     refresh_catalogues save_trend_source delete_trend_source check_trends mute_topic set_trend_retention
     save_trend_as_idea draft_trend dismiss_recommendation read_media begin_video append_video finish_video
-    abandon_video encode_video cancel_encode import_attachment save_video_frame add_media fit_image edit_media
+    abandon_video encode_video cancel_encode import_attachment save_video_frame add_media fit_image fit_photo edit_media
     edit_video save_subtitles import_subtitles save_caption_file transcribe_video change_video_tools set_ffmpeg
     read_photo add_photos move_photo describe_photos suggest_photo_line discard_photo_group
     watch_photo_folder check_photo_folder
+    save_look render_design next_design change_photo redraw_cards
     edit_photo render_card make_carousel split_into_slides save_card_template delete_card_template
     assign_persona choose_persona save_persona_brand import_reply_image
     propose_persona accept_persona find_website_fonts save_headline_font

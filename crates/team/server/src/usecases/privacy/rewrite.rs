@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
+use domain::document::card_design::CardDesign;
 use domain::document::image_card::ImageCard;
 use domain::document::planned_draft::PlannedDraft;
 use domain::document::subtitles::Subtitles;
-use domain::id::{MediaId, OrganisationId, PersonId, PostId};
+use domain::id::{DocumentId, MediaId, OrganisationId, PersonId, PostId};
 use domain::job::Job;
 use domain::media::{FileNotes, Media};
 use domain::post::Post;
@@ -47,6 +48,7 @@ const QUOTING: &[&str] = &[
     "edit_media",
     "add_image_card",
     "edit_image_card",
+    "edit_card_design",
     "edit_planned_draft",
 ];
 
@@ -160,6 +162,7 @@ pub(super) async fn plan(app: &App, org: OrganisationId, rules: &dyn Rules) -> R
     let (mut used, mut unused) = (HashSet::<String>::new(), BTreeMap::<MediaId, StoredRow>::new());
     let (mut cards, mut in_library) = (Vec::<(StoredRow, ImageCard)>::new(), HashSet::<MediaId>::new());
     let mut subtitles = Vec::<(StoredRow, MediaId)>::new();
+    let mut designs = Vec::<(StoredRow, DocumentId)>::new();
     let hashes = |row: &StoredRow| ids_in(&row.data).filter(|id| id.len() == 64).map(str::to_owned).collect::<Vec<_>>();
     let decide = |plan: &mut Plan, row: &StoredRow, record: Record, pending: bool| {
         let record = match rules.record(row, record, pending) {
@@ -201,6 +204,11 @@ pub(super) async fn plan(app: &App, org: OrganisationId, rules: &dyn Rules) -> R
                 cards.push((row, card.text));
             }
             (None, Record::Document(document))
+                if let Some(card) = document.read::<CardDesign>().and_then(|one| one.text.card) =>
+            {
+                designs.push((row, card));
+            }
+            (None, Record::Document(document))
                 if let Some(file) = document.read::<Subtitles>().and_then(|one| one.text.video) =>
             {
                 subtitles.push((row, file));
@@ -224,6 +232,16 @@ pub(super) async fn plan(app: &App, org: OrganisationId, rules: &dyn Rules) -> R
             decide(&mut plan, &row, row.record()?, false);
         } else {
             plan.rows.push(RowChange { key: row.key, seen: row.hash, record: None });
+        }
+    }
+    // a design quotes its card's headline, and goes with it
+    let leaving = BTreeSet::from_iter(plan.rows.iter().filter(|row| row.record.is_none()).map(|row| row.key));
+    for (row, card) in designs {
+        if leaving.contains(&Key::Document(card)) {
+            plan.ids.insert(card.to_string());
+            plan.rows.push(RowChange { key: row.key, seen: row.hash, record: None });
+        } else {
+            decide(&mut plan, &row, row.record()?, false);
         }
     }
     // a file that stays keeps the one that it was made from

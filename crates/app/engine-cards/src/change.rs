@@ -1,0 +1,185 @@
+//! Gives one post another design or another photo.
+
+use contract::image_cards::PreviewCard;
+use contract::looks::{ChangePhoto, FitPhoto, NextDesign, PictureChanged, PreviewDesign};
+use contract::{ApiError, Code};
+use domain::Reject;
+use domain::id::{MediaId, PostId};
+use domain::image_cards::{Focus, Slide, persona_for};
+use domain::looks::{Design, Look};
+use domain::media::Media;
+use domain::post::{Image, PostStatus};
+use domain::text::fit;
+use engine_core::dispatch::{Call, handler};
+use engine_core::errors::{bad_field, storage};
+use engine_media::library::notes::described_only_by;
+use futures::future::try_join_all;
+
+use crate::draw::{Prepared, prepared, takes_photo};
+use crate::planned::Reason;
+use crate::preview::{self, preview};
+use crate::recipe::{Recipe, without_template_style};
+use crate::render::Destination;
+use crate::swap::{Shown, Swap, Swapped, images};
+use crate::{brand, looks};
+
+/// The post, and the first card that it shows.
+async fn open(call: &Call, post: PostId) -> Result<(Swap, Option<Shown>), ApiError> {
+    let to = Destination::of(call, Some(post), &[]).await?;
+    if to.post.as_ref().is_some_and(|post| matches!(post.status, PostStatus::Publishing | PostStatus::Published)) {
+        return Err(Reject::AlreadySent.into());
+    }
+    let card = Shown::in_draft(&call.engine, &to.draft).await?.into_iter().next();
+    Ok((Swap::new(to), card))
+}
+
+async fn save_card(call: &Call, mut swap: Swap, old: &Shown, recipe: Recipe) -> Result<PictureChanged, ApiError> {
+    let mut card = swap.card(call, old, recipe).await?;
+    let Swapped { post, undo } = swap.save(call, Reason::Choice).await?;
+    card.post = post;
+    Ok(PictureChanged { card: Some(card), undo })
+}
+
+/// A card that its templates drew, in the look of the call's persona.
+async fn moved_into_look(call: &Call, old: &Shown) -> Result<Recipe, ApiError> {
+    let mut card = old.undrawn();
+    card.style = without_template_style(card.style);
+    Ok(Recipe::new(card, looks::of(call).await?, old.recipe.designs()))
+}
+
+/// What suits a slide depends on its words, its photo and its size, so each is drawn small to find out.
+async fn next_designs(call: &Call, old: &Shown, look: Look) -> Result<Vec<Design>, ApiError> {
+    let card = &old.recipe.card;
+    let size = old.sizes().first().copied().unwrap_or_default();
+    let mut previews = Vec::new();
+    for (index, slide) in card.slides.iter().enumerate() {
+        let card = PreviewCard {
+            persona: card.persona,
+            slide: slide.clone(),
+            style: card.style,
+            size,
+            side: Some(preview::SIDE_MIN),
+            position: Some((index, card.slides.len())),
+        };
+        previews.push(preview(call, PreviewDesign { card, look: Some(look), design: old.recipe.design_of(index) }));
+    }
+    Ok(try_join_all(previews).await?.into_iter().map(|preview| preview.next).collect())
+}
+
+#[handler]
+async fn next_design(call: &Call, command: NextDesign) -> Result<PictureChanged, ApiError> {
+    let (swap, card) = open(call, command.post).await?;
+    let old = card.ok_or_else(|| bad_field("post", "This post has no card. Add one, and try again."))?;
+    let call = &call.for_persona(old.recipe.card.persona).await?;
+    let recipe = match old.recipe.look() {
+        Some(look) => Recipe::new(old.undrawn(), look, next_designs(call, &old, look).await?),
+        None => moved_into_look(call, &old).await?,
+    };
+    save_card(call, swap, &old, recipe).await
+}
+
+#[handler]
+async fn change_photo(call: &Call, command: ChangePhoto) -> Result<PictureChanged, ApiError> {
+    match open(call, command.post).await? {
+        (swap, Some(old)) => change_photo_on_card(call, swap, &old, &command).await,
+        (swap, None) => change_own_photo(call, swap, &command).await,
+    }
+}
+
+/// Whether an image has the alt text that came with its card, maybe shortened, or none.
+fn is_generated(alt: &str, of_card: &str) -> bool {
+    alt.is_empty() || alt == of_card || alt.strip_suffix('…').is_some_and(|start| of_card.starts_with(start))
+}
+
+#[boxed::boxed]
+async fn change_photo_on_card(
+    call: &Call,
+    mut swap: Swap,
+    old: &Shown,
+    command: &ChangePhoto,
+) -> Result<PictureChanged, ApiError> {
+    let call = &call.for_persona(old.recipe.card.persona).await?;
+    let index = command.slide;
+    let no_slide = || bad_field("slide", "The card has no such slide. Its first slide is number 0.");
+    let earlier = old.recipe.card.slides.get(index).ok_or_else(no_slide)?;
+    let slide = Slide { photo: command.photo, focus: Focus::Center, ..earlier.clone() };
+    let mut recipe = if slide.photo.is_none() || takes_photo(&slide, old.recipe.look().is_some())? {
+        Recipe { card: old.undrawn(), design: old.recipe.design.clone() }
+    } else {
+        moved_into_look(call, old).await?
+    };
+    let Prepared { slide, alt, .. } = prepared(call, slide, recipe.look().is_some()).await?;
+    let shortened = swap.shortened(&alt);
+    let old_alt = std::mem::replace(recipe.card.alts.get_mut(index).ok_or_else(no_slide)?, alt);
+    *recipe.card.slides.get_mut(index).ok_or_else(no_slide)? = slide;
+    if let Some(design) = recipe.design.as_mut().and_then(|design| design.designs.get_mut(index)) {
+        design.layout = None;
+        design.framing = None;
+    }
+    for image in swap.images_mut() {
+        let is_slide = old.pictures.iter().any(|picture| picture.media == image.media && picture.slide == index);
+        if is_slide && is_generated(&image.alt, &old_alt) {
+            image.alt.clone_from(&shortened);
+        }
+    }
+    save_card(call, swap, old, recipe).await
+}
+
+fn original(file: &Media) -> MediaId {
+    file.made_from.map_or(file.id, |made| made.media)
+}
+
+/// The post's photos, each once, with the copies of it that other accounts show.
+async fn own_photos(call: &Call, swap: &Swap) -> Result<Vec<Vec<Media>>, ApiError> {
+    let files: Vec<MediaId> = images(&swap.to.draft).map(|image| image.media).collect();
+    let mut photos: Vec<Vec<Media>> = Vec::new();
+    for file in call.engine.store.media(&files).await.map_err(storage)?.into_iter().filter(brand::is_image) {
+        match photos.iter_mut().find(|copies| copies.iter().any(|copy| original(copy) == original(&file))) {
+            Some(copies) => copies.push(file),
+            None => photos.push(vec![file]),
+        }
+    }
+    Ok(photos)
+}
+
+/// The photo in a shape that all accounts take that show the file `old`.
+async fn fitted(call: &Call, swap: &mut Swap, photo: &Media, old: MediaId) -> Result<MediaId, ApiError> {
+    let Destination { draft, accounts, .. } = &swap.to;
+    let rules = accounts.iter().filter_map(|account| {
+        let content = draft.content_for(account.id).filter(|content| content.pictures().any(|file| file == old))?;
+        Some(account.rules().placed(&content.options))
+    });
+    let unfit = |_| bad_field("photo", "One of this post’s networks can’t take this photo. Choose another one.");
+    let Some(plan) = fit::plan(photo, &Vec::from_iter(rules)).map_err(unfit)? else { return Ok(photo.id) };
+    let fitted = call.run(FitPhoto { media: photo.id, fit: plan.fit }).await?;
+    swap.undo.extend(fitted.undo);
+    Ok(fitted.media.id)
+}
+
+#[boxed::boxed]
+async fn change_own_photo(call: &Call, mut swap: Swap, command: &ChangePhoto) -> Result<PictureChanged, ApiError> {
+    let photos = own_photos(call, &swap).await?;
+    if photos.is_empty() {
+        return Err(bad_field("post", "This post has no card and no photo. Add one, and try again."));
+    }
+    let no_image = || bad_field("slide", "The post has no such image. Its first image is number 0.");
+    let copies = photos.get(command.slide).ok_or_else(no_image)?;
+    let id =
+        command.photo.ok_or_else(|| bad_field("photo", "This post has no card, so it needs a photo to swap in."))?;
+    let call = &call.for_persona(persona_for(&swap.to.draft, &swap.to.accounts)).await?;
+    let missing = || ApiError::new(Code::NotFound, "This photo isn’t in the library. Choose another one.");
+    brand::file(&call.engine, id).await?.ok_or_else(missing)?;
+    let photo = described_only_by(&call.engine, call.persona(), brand::photo(&call.engine, id).await?).await?;
+    // the old alt text describes another photo, whoever wrote it
+    let alt = swap.shortened(&photo.alt);
+    let mut new_files = Vec::new();
+    for old in copies {
+        new_files.push((old.id, fitted(call, &mut swap, &photo, old.id).await?));
+    }
+    for image in swap.images_mut() {
+        if let Some((_, new)) = new_files.iter().find(|(old, new)| *old == image.media && old != new) {
+            *image = Image { media: *new, alt: alt.clone() };
+        }
+    }
+    Ok(PictureChanged { card: None, undo: swap.save(call, Reason::Choice).await?.undo })
+}

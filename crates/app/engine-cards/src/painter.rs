@@ -1,0 +1,207 @@
+//! Calls the `cards` library with the model's types.
+
+use cards::looks as drawn;
+use contract::ApiError;
+use contract::image_cards::CardWarning;
+use contract::looks::PhotoPlace;
+use contract::posts::ImageSize;
+use domain::id::MediaId;
+use domain::image_cards::{Align, Focus, Scheme, Slide, Style, Typeface};
+use domain::looks::{Design, Framing, Layout, Look};
+use domain::media::Size;
+use engine_core::errors::internal;
+use engine_core::files::Folder;
+
+use crate::brand::{self, Branding};
+use crate::draw::picture;
+use crate::templates::built_in;
+
+/// Draws slides in one brand and style. All of its methods block.
+pub(crate) struct Painter {
+    folder: Folder,
+    /// Which copy of the photos and the logo it reads.
+    quality: ImageSize,
+    brand: cards::Brand,
+    headline_font: Option<cards::Font>,
+    variation: cards::Variation,
+    /// `None` for the templates' own drawing.
+    look: Option<Look>,
+    is_logo_missing: bool,
+}
+
+/// One slide in one size.
+pub(crate) struct Page {
+    pub slide: Slide,
+    pub design: Design,
+    /// From 0.
+    pub index: usize,
+    /// The number of slides.
+    pub count: usize,
+    pub size: Size,
+}
+
+pub(crate) struct Painted {
+    pub rendered: cards::Rendered,
+    pub warnings: Vec<CardWarning>,
+    pub photo: Option<PhotoPlace>,
+    pub next: Design,
+}
+
+impl Painter {
+    pub fn new(
+        folder: Folder,
+        quality: ImageSize,
+        branding: Branding,
+        style: Style,
+        look: Option<Look>,
+    ) -> Result<Self, ApiError> {
+        let wanted = branding.logo.filter(|_| !style.hide_logo);
+        let logo = wanted.map(|logo| picture(&folder, logo, quality)).transpose()?.flatten();
+        let is_logo_missing = wanted.is_some() && logo.is_none();
+        let name = if style.hide_name && look.is_some() { String::new() } else { branding.name };
+        let brand = cards::Brand { name, logo, colors: branding.colors, font: cards::Font::Family(branding.font) };
+        let headline_font = Some(branding.headline_font).filter(|family| !family.is_empty()).map(cards::Font::Family);
+        Ok(Self { folder, quality, brand, headline_font, variation: variation(style), look, is_logo_missing })
+    }
+
+    /// Uses a logo that isn't in the library.
+    pub fn set_logo(&mut self, logo: cards::Picture) {
+        self.brand.logo = Some(logo);
+        self.is_logo_missing = false;
+    }
+
+    pub fn photo(&self, id: MediaId) -> Result<cards::Picture, ApiError> {
+        picture(&self.folder, id, self.quality)?.ok_or_else(brand::missing_photo)
+    }
+
+    pub fn draw(&self, page: &Page, photo: Option<&drawn::Photo>) -> Result<Painted, ApiError> {
+        let narrow = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
+        let template = built_in(&page.slide.template)?;
+        let fields = &page.slide.fields;
+        let size = cards::Size { width: page.size.width, height: page.size.height };
+        let slide =
+            (page.count > 1).then(|| cards::Slide { number: narrow(page.index + 1), count: narrow(page.count) });
+        let brand = &self.brand;
+        let headline_font = self.headline_font.as_ref();
+        let result = if let Some(look) = self.look.map(look) {
+            let design = &design(&page.design, page.slide.focus);
+            drawn::draw(&drawn::Card { look, design, template, fields, photo, brand, headline_font, size, slide })
+        } else {
+            let focus = point(page.slide.focus);
+            let photo = photo.map(|photo| cards::Photo { picture: photo.picture.clone(), focus });
+            let variation = &self.variation;
+            let card = cards::Card { template, variation, fields, photo: photo.as_ref(), brand, size, slide };
+            let rendered = cards::render_with_headline_font(&card, headline_font);
+            rendered.map(|rendered| drawn::Drawn { rendered, photo: None, next: drawn::Design::default() })
+        };
+        let drawn::Drawn { mut rendered, photo, next } = result.map_err(|error| internal(&error))?;
+        let mut warnings = Vec::from_iter(self.is_logo_missing.then_some(CardWarning::MissingLogo));
+        let findings = std::mem::take(&mut rendered.findings);
+        add_new(&mut warnings, findings.into_iter().filter_map(|finding| warning(finding, page.index)));
+        let layout = next.layout.map(stored_layout);
+        let next = Design { layout, variation: next.variation, stress: next.stress, icon: next.icon, framing: None };
+        Ok(Painted { rendered, warnings, photo: photo.map(photo_place), next })
+    }
+}
+
+/// Adds the warnings that aren't in `known` yet.
+pub(crate) fn add_new(known: &mut Vec<CardWarning>, warnings: impl IntoIterator<Item = CardWarning>) {
+    for warning in warnings {
+        if !known.contains(&warning) {
+            known.push(warning);
+        }
+    }
+}
+
+fn variation(style: Style) -> cards::Variation {
+    cards::Variation {
+        scheme: style.scheme.map(|scheme| match scheme {
+            Scheme::Brand => cards::Scheme::Brand,
+            Scheme::Light => cards::Scheme::Light,
+            Scheme::Dark => cards::Scheme::Dark,
+            Scheme::Tint => cards::Scheme::Tint,
+        }),
+        align: style.align.map(|align| match align {
+            Align::Start => cards::Align::Start,
+            Align::Center => cards::Align::Center,
+        }),
+        typeface: style.typeface.map(|typeface| match typeface {
+            Typeface::Sans => cards::Typeface::Sans,
+            Typeface::Serif => cards::Typeface::Serif,
+        }),
+        hide_logo: style.hide_logo,
+        hide_name: style.hide_name,
+        ..cards::Variation::default()
+    }
+}
+
+const fn point(focus: Focus) -> (f32, f32) {
+    match focus {
+        // subjects tend to be a little above the middle
+        Focus::Center => (0.5, 0.4),
+        Focus::Top => (0.5, 0.0),
+        Focus::Bottom => (0.5, 1.0),
+        Focus::Left => (0.0, 0.5),
+        Focus::Right => (1.0, 0.5),
+    }
+}
+
+const fn look(look: Look) -> drawn::Look {
+    match look {
+        Look::Poster => drawn::Look::Poster,
+        Look::Editorial => drawn::Look::Editorial,
+        Look::Soft => drawn::Look::Soft,
+        Look::Classic => drawn::Look::Classic,
+        Look::Clean => drawn::Look::Clean,
+    }
+}
+
+/// Without a framing, a `focus` on an edge shows that edge.
+fn design(design: &Design, focus: Focus) -> drawn::Design {
+    let share = |position: u16| f32::from(position) / f32::from(Framing::POSITION_MAX);
+    let chosen = design.framing.map(|framing| drawn::Framing {
+        zoom: f32::from(framing.zoom) / f32::from(Framing::ZOOM_MIN),
+        centre: (share(framing.x), share(framing.y)),
+    });
+    let at_edge = (focus != Focus::Center).then(|| drawn::Framing { zoom: 1.0, centre: point(focus) });
+    let layout = design.layout.map(|layout| match layout {
+        Layout::Full => drawn::Layout::Full,
+        Layout::Split => drawn::Layout::Split,
+        Layout::Inset => drawn::Layout::Inset,
+    });
+    drawn::Design {
+        layout,
+        variation: design.variation,
+        stress: design.stress.clone(),
+        icon: design.icon.clone(),
+        framing: chosen.or(at_edge),
+    }
+}
+
+const fn stored_layout(layout: drawn::Layout) -> Layout {
+    match layout {
+        drawn::Layout::Full => Layout::Full,
+        drawn::Layout::Split => Layout::Split,
+        drawn::Layout::Inset => Layout::Inset,
+    }
+}
+
+fn photo_place(place: drawn::PhotoPlace) -> PhotoPlace {
+    let position = |share: f32| (share.clamp(0.0, 1.0) * f32::from(Framing::POSITION_MAX)).round() as u16;
+    let zoom = (place.zoom * f32::from(Framing::ZOOM_MIN)).round() as u16;
+    PhotoPlace {
+        layout: stored_layout(place.layout),
+        frame: place.frame.map(position),
+        shown: place.shown.map(position),
+        zoom: zoom.clamp(Framing::ZOOM_MIN, Framing::ZOOM_MAX),
+    }
+}
+
+fn warning(finding: cards::Finding, slide: usize) -> Option<CardWarning> {
+    Some(match finding {
+        cards::Finding::TextCut { field } => CardWarning::TextCut { slide, field },
+        cards::Finding::MissingGlyphs { characters, font, .. } => CardWarning::MissingGlyphs { characters, font },
+        cards::Finding::MissingFont { family } => CardWarning::MissingFont { family },
+        cards::Finding::ColorAdjusted { .. } => return None,
+    })
+}

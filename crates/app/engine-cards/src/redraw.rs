@@ -1,0 +1,135 @@
+//! Draws a persona's unpublished cards again, after its look or its brand has changed.
+
+use std::collections::BTreeSet;
+
+use contract::ApiError;
+use contract::looks::{CardsRedrawn, CardsToRedraw, ListCardsToRedraw, RedrawCards};
+use domain::document::client_decisions::{ClientDecisions, ClientState};
+use domain::id::{MediaId, PersonaId, PostId};
+use domain::post::{Post, PostStatus};
+use engine_core::dispatch::{Call, handler};
+use engine_core::errors::storage;
+
+use crate::planned::Reason;
+use crate::recipe::Recipe;
+use crate::render::Destination;
+use crate::swap::{Shown, Swap, Swapped, images};
+use crate::{brand, cards_shown_by, looks};
+
+/// The post's cards that are the call's persona's, and have another look or brand than it has now.
+async fn outdated(call: &Call, post: &Post) -> Result<Vec<Shown>, ApiError> {
+    let branding = brand::of(call).await?;
+    let look = looks::of(call).await?;
+    let mut cards = Shown::in_draft(&call.engine, &post.draft).await?;
+    cards.retain(|card| card.recipe.card.persona == call.persona() && !card.recipe.is_current(&branding, look));
+    Ok(cards)
+}
+
+/// The unpublished posts that show one of the persona's cards.
+async fn posts_with_cards(call: &Call, persona: PersonaId) -> Result<Vec<Post>, ApiError> {
+    let mut posts = call.engine.store.unpublished_posts().await.map_err(storage)?;
+    posts.retain(|post| !post.deleted && post.id.is_listed() && post.draft.persona.is_none_or(|own| own == persona));
+    let files = posts.iter().flat_map(|post| images(&post.draft)).map(|image| image.media).collect();
+    let mut cards = cards_shown_by(&call.engine, &files).await?;
+    cards.retain(|found| found.card.text.persona == Some(persona));
+    let pictures: BTreeSet<MediaId> = cards.iter().flat_map(|found| &found.shown).map(|(file, _)| *file).collect();
+    posts.retain(|post| images(&post.draft).any(|image| pictures.contains(&image.media)));
+    Ok(posts)
+}
+
+/// What an edit would do to a post.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Standing {
+    Draft,
+    /// It would need its sign-off or approvals again.
+    SignedOff,
+    /// It has begun to go out, or an edit would lift a rejection.
+    Untouchable,
+}
+
+async fn client_states(call: &Call, post: &Post) -> Result<Vec<ClientState>, ApiError> {
+    let accounts = call.engine.accounts().await?;
+    let targets = post.draft.targets.iter().filter_map(|target| accounts.get(&target.account));
+    let clients = targets.flat_map(|account| ClientDecisions::clients(post, account)).chain(post.draft.persona);
+    let ids: Vec<_> = clients.map(|client| ClientDecisions::id_of(post.id, client)).collect();
+    let stored = call.engine.store.documents_by_id(&ids).await.map_err(storage)?;
+    let decisions = stored.iter().filter_map(|document| document.read::<ClientDecisions>());
+    Ok(decisions.map(|decisions| decisions.text.state(post).0).collect())
+}
+
+async fn standing(call: &Call, post: &Post) -> Result<Standing, ApiError> {
+    let is_open =
+        matches!(post.status, PostStatus::Draft | PostStatus::InReview | PostStatus::Scheduled | PostStatus::Held);
+    let has_begun = call.engine.store.jobs_of_post(post.id).await.map_err(storage)?.iter().any(|job| job.begun());
+    let clients = client_states(call, post).await?;
+    let is_with_client = clients.iter().any(|state| matches!(state, ClientState::Approved | ClientState::Waiting));
+    Ok(if !is_open || has_begun || clients.contains(&ClientState::ChangesRequested) {
+        Standing::Untouchable
+    } else if post.is_signed() || is_with_client {
+        Standing::SignedOff
+    } else {
+        Standing::Draft
+    })
+}
+
+#[handler]
+async fn list_cards_to_redraw(call: &Call, command: ListCardsToRedraw) -> Result<CardsToRedraw, ApiError> {
+    let call = &call.for_persona(Some(command.persona)).await?;
+    let mut list = CardsToRedraw::default();
+    for post in posts_with_cards(call, command.persona).await? {
+        if outdated(call, &post).await?.is_empty() {
+            continue;
+        }
+        let standing = standing(call, &post).await?;
+        if standing == Standing::Untouchable {
+            list.skipped.push(post.id);
+            continue;
+        }
+        list.posts.push(post.id);
+        list.signed_off.extend((standing == Standing::SignedOff).then_some(post.id));
+    }
+    Ok(list)
+}
+
+/// Redraws the post as it is now, because drawing the ones before it took a while.
+#[boxed::boxed]
+async fn redraw(call: &Call, id: PostId, done: &mut CardsRedrawn) -> Result<(), ApiError> {
+    let to = Destination::of(call, Some(id), &[]).await?;
+    let Some(post) = &to.post else { return Ok(()) };
+    let cards = outdated(call, post).await?;
+    if cards.is_empty() {
+        return Ok(());
+    }
+    let standing = standing(call, post).await?;
+    if standing == Standing::Untouchable {
+        done.skipped.push(id);
+        return Ok(());
+    }
+    let look = looks::of(call).await?;
+    let mut swap = Swap::new(to);
+    for old in &cards {
+        swap.card(call, old, Recipe::new(old.undrawn(), look, old.recipe.designs())).await?;
+    }
+    let Swapped { post, undo } = swap.save(call, Reason::Redraw).await?;
+    done.undo.splice(0..0, undo);
+    if post.is_some() {
+        done.posts.push(id);
+        done.signed_off.extend((standing == Standing::SignedOff).then_some(id));
+    }
+    Ok(())
+}
+
+#[handler]
+async fn redraw_cards(call: &Call, command: RedrawCards) -> Result<CardsRedrawn, ApiError> {
+    let call = &call.for_persona(Some(command.persona)).await?;
+    let mut posts = posts_with_cards(call, command.persona).await?;
+    posts.retain(|post| command.posts.as_ref().is_none_or(|wanted| wanted.contains(&post.id)));
+    let mut done = CardsRedrawn::default();
+    for post in posts {
+        if let Err(error) = redraw(call, post.id, &mut done).await {
+            tracing::warn!(code = ?error.code, "a post's card could not be redrawn");
+            done.skipped.push(post.id);
+        }
+    }
+    Ok(done)
+}
