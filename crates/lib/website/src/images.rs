@@ -92,13 +92,13 @@ pub fn photos(pages: &[Page], style_sheets: &[(Url, String)]) -> Vec<Image> {
 }
 
 fn in_turns(images: Vec<Image>) -> Vec<Image> {
-    let mut taken: HashMap<(Url, bool), usize> = HashMap::new();
+    let mut taken: HashMap<(Url, bool, bool), usize> = HashMap::new();
     let mut turns = Vec::new();
     for image in images {
         let is_described = !image.context.is_empty() || !image.alt.is_empty();
         // a PNG is more often a drawing
-        let is_drawing = links::extension(&image.url) == "png" && image.alt.is_empty();
-        let count = taken.entry((image.page.clone(), is_described)).or_default();
+        let is_drawing = links::extension(&image.url) == "png";
+        let count = taken.entry((image.page.clone(), is_described, is_drawing)).or_default();
         *count += 1;
         turns.push((if is_drawing { *count + DRAWING_TURNS } else { *count }, image));
     }
@@ -278,6 +278,8 @@ pub fn best_of_set(set: &str) -> Option<&str> {
         candidates.push((digits.parse::<u32>().unwrap_or(1), url.trim_end_matches(',')));
         rest = after;
     }
+    // some builders offer only the widest as AVIF, which can't be decoded
+    candidates.retain(|(_, url)| !url.ends_with(".avif"));
     let wide_enough = candidates.iter().filter(|(width, _)| *width >= WIDTH).min();
     wide_enough.or_else(|| candidates.iter().max()).map(|(_, url)| *url)
 }

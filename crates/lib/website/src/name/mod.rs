@@ -8,7 +8,7 @@ use std::collections::{BTreeSet, HashSet};
 pub(crate) use self::clues::Clues;
 pub(crate) use self::spelling::parts;
 pub use self::spelling::without_legal_form;
-use self::spelling::{bare, is_name, letters, quoted, runs, without_place};
+use self::spelling::{QUOTES, bare, is_name, letters, quoted, runs, without_place};
 use crate::Page;
 use crate::structured::Business;
 use crate::topics::without_shouting;
@@ -78,8 +78,9 @@ impl Source {
         for text in texts {
             // the copyright's holder is cut out already
             let pieces = if place == Place::Copyright { vec![text.as_str()] } else { parts(text) };
-            let pieces = pieces.into_iter().flat_map(|part| [part, part.split(", ").next().unwrap_or(part)]);
-            source.names.extend(pieces.chain(quoted(text)).map(|name| bare(name).replace('_', " ")));
+            let after_trade = pieces.iter().filter(|part| part.ends_with(QUOTES)).flat_map(|part| quoted(part));
+            let pieces = pieces.iter().copied().flat_map(|part| [part, part.split(", ").next().unwrap_or(part)]);
+            source.names.extend(pieces.chain(after_trade).map(|name| bare(name).replace('_', " ")));
             source.text.push_str(&letters(text));
         }
         source

@@ -85,6 +85,7 @@ fn the_real_file_is_found_behind_a_lazy_or_small_image() {
             r#"<picture><source media="(max-width: 600px)" srcset="/s.jpg"><source srcset="/l.jpg"><img src="/m.jpg">"#,
             "/l.jpg",
         ),
+        (r#"<img src="/a.avif" srcset="/m.jpg 1600w, /a.avif 4000w">"#, "/m.jpg"),
         (r#"<img src="/blank.gif" data-echo="/a.jpg">"#, "/a.jpg"),
         (r#"<img src="/s.jpg" data-large_image="/l.jpg">"#, "/l.jpg"),
         (r#"<div data-original="/a.jpg"></div>"#, "/a.jpg"),
