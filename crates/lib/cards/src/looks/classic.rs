@@ -96,7 +96,13 @@ impl Style for Classic {
     fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb) {
         let [metal, ..] = tone.art;
         let radius = area.width.min(area.height) * 0.43;
-        laurel(sheet, centre(area), radius, metal);
+        // a wreath would praise whatever a slide lists
+        if sheet.words.step.is_some() {
+            sheet.stroke(circle(centre(area), radius * 1.1), metal, 3.0);
+            sheet.stroke(circle(centre(area), radius * 1.1 - 12.0), metal, 1.5);
+        } else {
+            laurel(sheet, centre(area), radius, metal);
+        }
         (around(centre(area), radius * 1.3, radius * 0.85), legible(tone.stress, tone.ground, 4.6))
     }
 

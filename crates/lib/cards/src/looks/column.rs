@@ -51,7 +51,7 @@ struct Rest {
 
 impl Rest {
     fn gap(&self) -> f32 {
-        self.size * 0.55
+        self.size * 0.68
     }
 
     fn height(&self) -> f32 {
@@ -144,7 +144,12 @@ impl Column<'_> {
             below.append(gap, self.struck(&mut rest, old_price, pen));
         }
         if !matches!(emblem, Some(Emblem::Price(_))) {
-            self.amount(&mut rest, &mut below, big.of("price"), gap);
+            let is_short = words
+                .field("price")
+                .iter()
+                .all(|price| self.setter.width(price, Role::Headline) * 2.0 * size < self.width / 2.0);
+            let (role, size) = if is_short { (Role::Headline, size * 1.7) } else { (Role::Strong, text_size) };
+            self.chip(&mut rest, &mut below, Pen::new(role, size, tone.on_patch).of("price"), gap);
         }
         self.chip(&mut rest, &mut below, Pen::new(Role::Strong, text_size, tone.on_patch).of("date"), gap);
         let body = Pen::new(Role::Body, text_size, tone.ink);
@@ -220,7 +225,7 @@ impl Column<'_> {
         self.backed(block, width, pen.size)
     }
 
-    /// A price or a figure: large if it is short, and otherwise as text.
+    /// A figure: large if it is short, and otherwise as text.
     fn amount(&mut self, rest: &mut Rest, column: &mut Block, pen: Pen, gap: f32) {
         let Some(text) = self.words.field(pen.field.unwrap_or_default()).first() else { return };
         if self.setter.width(text, pen.role) * 1.6 * rest.size <= self.width {
@@ -242,13 +247,14 @@ impl Column<'_> {
 
     fn chip(&mut self, rest: &mut Rest, column: &mut Block, pen: Pen, gap: f32) {
         let Some(text) = self.words.field(pen.field.unwrap_or_default()).first() else { return };
-        let side = pen.size * 0.8;
+        let side = rest.size * 0.8;
+        let above = if pen.role == Role::Headline { 0.0 } else { pen.size * 0.3 };
         let lines = self.lines(rest, text, pen, Measure { width: self.width - 2.0 * side, ..self.measure(rest) });
         let width = lines.width + 2.0 * side;
-        let mut block = Block::with_height(lines.block.height + pen.size * 0.6);
+        let mut block = Block::with_height(lines.block.height + 2.0 * above);
         let area = Area::new((self.width - width) * self.manner.align, 0.0, width, block.height);
         block.fill(self.style.chip(area), self.manner.tone.patch);
-        block.put(side, pen.size * 0.3, lines.block);
+        block.put(side, above, lines.block);
         column.append(gap, block);
     }
 

@@ -9,7 +9,7 @@ use super::plan::{Plan, Side};
 use super::shapes::{Shape, around, between, centre, line, rectangle, rounded};
 use super::sheet::Sheet;
 use super::style::{Headlines, Padding, Row, Stress, Style};
-use crate::color::mix;
+use crate::color::{WHITE, mix};
 use crate::scene::Area;
 use crate::{Brand, Rgb};
 
@@ -70,16 +70,16 @@ impl Style for Editorial {
         let colour =
             tone(ground, on_colour, tint, on_colour, ground, mix(ground, if is_light { paper } else { black }, 0.45));
         let light = tone(paper, black, deep, ground, on_colour, ground);
-        let wash = oklch(0.92, main.chroma.min(0.028), if main.is_red() { 60.0 } else { main.hue });
+        let wash = oklch(0.92, main.chroma.min(0.018), if main.is_red() { 60.0 } else { main.hue });
         let washed = tone(wash, black, deep, ground, on_colour, ground);
-        Palette { dark: if is_light { dark } else { colour }, paper: light, turns: [colour, light, dark, washed] }
+        Palette { dark, paper: light, turns: [colour, light, dark, washed] }
     }
 
     fn padding(&self, layout: Layout) -> Padding {
         match layout {
-            Layout::Full => Padding { sides: MARGIN + 30.0, near: 40.0, far: 104.0 },
-            Layout::Split => Padding { sides: MARGIN, near: 52.0, far: 144.0 },
-            Layout::Inset => Padding { sides: MARGIN, near: 60.0, far: 144.0 },
+            Layout::Full => Padding { sides: MARGIN + 20.0, near: 40.0, far: 116.0 },
+            Layout::Split => Padding { sides: MARGIN, near: 52.0, far: 156.0 },
+            Layout::Inset => Padding { sides: MARGIN, near: 60.0, far: 156.0 },
         }
     }
 
@@ -107,49 +107,49 @@ impl Style for Editorial {
         let tone = sheet.tone;
         let mut page = safe;
         if sheet.composition(2) == 1 && sheet.slide.is_none() {
-            // a plate that leaves a band of the background, as on a cover
             sheet.surround();
-            page = between(0.0, safe.y + 64.0, safe.width - 64.0, safe.bottom() - 64.0);
+            page = safe.inset(40.0);
             sheet.fill(rectangle(page), tone.ground);
         }
-        let masthead = between(MARGIN, page.y + 44.0, page.right() - MARGIN, page.y + 140.0);
+        let left = MARGIN + page.x / 2.0;
+        let masthead = between(left, page.y + 52.0, safe.width - left, page.y + 148.0);
         let rule = masthead.bottom() + 22.0;
         sheet.footer(masthead, tone);
         sheet.stroke(line([(masthead.x, rule), (masthead.right(), rule)]), tone.ink, 2.0);
-        sheet.write_alone(between(MARGIN, rule + 44.0, masthead.right(), page.bottom() - 76.0), sheet.manner(tone));
+        sheet.write_alone(between(left, rule + 52.0, masthead.right(), page.bottom() - 76.0), sheet.manner(tone));
     }
 
     fn with_photo(&self, sheet: &mut Sheet<'_>, plan: &Plan<'_>) {
-        let tone = sheet.tone;
-        let (mut words, mut strip) = plan.divided(self.padding(plan.layout));
-        let [block, ..] = tone.art;
+        let mut tone = sheet.tone;
+        let (words, strip) = plan.divided(self.padding(plan.layout));
         if plan.layout == Layout::Inset {
-            // a block of colour runs from behind the photo to the card's edge
-            let frame = plan.frame;
-            let (middle, _) = centre(frame);
-            let edge = if plan.side == Side::Right { 0.0 } else { sheet.area.width };
-            let band = between(middle.min(edge), frame.y - 36.0, middle.max(edge), frame.y + frame.height * 0.72);
-            sheet.fill(rectangle(band), block);
+            // the photo hangs from a band of colour
+            let [band, ..] = tone.art;
+            let (x, y) = centre(plan.frame);
+            let card = sheet.area;
+            let area = match plan.side {
+                Side::Left => between(x, 0.0, card.width, card.height),
+                Side::Right => between(0.0, 0.0, x, card.height),
+                Side::Top | Side::Bottom => Area { height: y + plan.frame.height * 0.2, ..card },
+            };
+            sheet.fill(rectangle(area), band);
         }
         sheet.photo(plan, 0.0);
         if plan.layout == Layout::Full {
-            let panel = plan.panel;
-            let is_right = plan.side == Side::Right || (!plan.side.is_beside() && sheet.setter.is_right_to_left);
-            let shift = if is_right { 30.0 } else { -30.0 };
-            let plate = Area { x: panel.x + if is_right { 70.0 } else { 0.0 }, width: panel.width - 70.0, ..panel };
-            sheet.fill(rectangle(plate), tone.ground);
-            words.x += shift;
-            strip.x += shift;
-        }
-        sheet.write(words, sheet.manner(tone));
-        if plan.layout == Layout::Full {
+            match sheet.darken_below(plan) {
+                Some(ground) => tone = Tone { ground, soft: mix(ground, WHITE, 0.1), ..sheet.palette.dark }.legible(),
+                None => sheet
+                    .fill(rectangle(around(centre(plan.panel), words.width + 100.0, plan.panel.height)), tone.ground),
+            }
+            sheet.write(words, sheet.manner(tone));
             return sheet.footer(around(centre(strip), strip.width, 60.0), tone);
         }
+        sheet.write(words, sheet.manner(tone));
         let (rule, slot) = match plan.side {
             Side::Top => {
-                (strip.bottom() - 22.0, between(strip.x, strip.y + 28.0, strip.right(), strip.bottom() - 38.0))
+                (strip.bottom() - 28.0, between(strip.x, strip.y + 40.0, strip.right(), strip.bottom() - 42.0))
             }
-            _ => (strip.y + 26.0, between(strip.x, strip.y + 42.0, strip.right(), strip.bottom() - 24.0)),
+            _ => (strip.y + 32.0, between(strip.x, strip.y + 48.0, strip.right(), strip.bottom() - 36.0)),
         };
         sheet.stroke(line([(strip.x, rule), (strip.right(), rule)]), tone.hairline(), 2.0);
         sheet.footer(slot, tone);

@@ -162,7 +162,7 @@ impl Headline {
             merit *= match ends.contains(&end) {
                 false if wanted.contains(&end) => 0.3,
                 false if word.ends_with(',') => 0.9,
-                false if ends_clause(word) => 0.72,
+                false if ends_clause(word) => 0.58,
                 false => 1.0,
                 true if wanted.contains(&end) => 1.0,
                 true if word.ends_with(['-', '\u{AD}', '/']) => 0.7,
@@ -221,7 +221,8 @@ impl Headline {
         let base = (width / widest).min(size_max);
         let ratio = |line: &Line| match self.style.stress {
             Stress::Stacked if lines.len() <= 5 => STACK_RATIO_MAX,
-            Stress::Italic(ratio) if line.is_stressed => ratio,
+            // a name in two sizes would look like a mistake
+            Stress::Italic(ratio) if line.bytes == self.stress => ratio,
             _ => 1.0,
         };
         let size = |line: &Line, base: f32| (base * ratio(line)).min(width / line.width).min(size_max * 1.5);

@@ -8,9 +8,9 @@ use super::style::Padding;
 use crate::scene::Area;
 
 /// How much each layout may enlarge a photo.
-const FULL_SCALE_MAX: f32 = 1.7;
-const SPLIT_SCALE_MAX: f32 = 1.9;
-const INSET_SCALE_MAX: f32 = 1.7;
+const FULL_SCALE_MAX: f32 = 1.9;
+const SPLIT_SCALE_MAX: f32 = 2.0;
+const INSET_SCALE_MAX: f32 = 1.75;
 /// The share of a card's height that a panel on its photo may take.
 const PANEL_MAX: f32 = 0.42;
 /// The share of a card that a photo beside the words gets at least.

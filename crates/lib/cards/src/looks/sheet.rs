@@ -7,8 +7,9 @@ use super::block::{Block, Mark, Pen, Text};
 use super::column::{Column, Manner, TEXT_BY_PHOTO};
 use super::crop::part;
 use super::faces::Typesetter;
+use super::oklch::{Oklch, oklch};
 use super::palette::{Palette, Tone};
-use super::plan::Plan;
+use super::plan::{Plan, Side};
 use super::shapes::{Point, Shape, arrow, between, centre, circle, rectangle};
 use super::style::Style;
 use super::words::Words;
@@ -23,6 +24,9 @@ const WIDE_RATIO: f32 = 1.3;
 const STORY_RATIO: f32 = 1.7;
 const STORY_TOP: f32 = 200.0;
 const STORY_BOTTOM: f32 = 250.0;
+const FADE_LIGHTNESS_MAX: f32 = 0.5;
+const FADE_LENGTH: f32 = 220.0;
+const FADE_OPACITY: f32 = 0.91;
 /// What a carousel's arrow takes of the signature's strip.
 const SWIPE_WIDTH: f32 = 110.0;
 
@@ -268,6 +272,24 @@ impl<'a> Sheet<'a> {
         let transform = self.transform();
         self.canvas.0.fill_path(&shape?, &paint, FillRule::Winding, transform, None);
         Some(())
+    }
+
+    /// Fades a photo that is dark below its words into its own darkest shade, which it returns. On a pale one that would be haze.
+    pub fn darken_below(&mut self, plan: &Plan<'_>) -> Option<Rgb> {
+        let behind = plan.source.picture.part(part(plan.image, plan.panel), 1, 1)?.into_rgb8();
+        let behind = Oklch::of(behind.get_pixel_checked(0, 0)?.0);
+        if plan.side != Side::Bottom || behind.lightness > FADE_LIGHTNESS_MAX {
+            return None;
+        }
+        let shade = oklch(0.18, (behind.chroma * 1.4).min(0.05), behind.hue);
+        let start = (plan.panel.y - FADE_LENGTH * 0.75) * self.scale;
+        let length = FADE_LENGTH * self.scale;
+        self.canvas.shade(shade, |y| {
+            let share = ((y - start) / length).clamp(0.0, 1.0);
+            // eased at both ends, so that no edge shows
+            FADE_OPACITY * share * share * (3.0 - 2.0 * share)
+        });
+        Some(shade)
     }
 
     pub fn logo(&mut self, logo: &Picture, area: Area) {

@@ -52,7 +52,7 @@ impl<'a> Words<'a> {
     pub fn emblem(&self) -> Option<Emblem<'_>> {
         let short = |id| self.field(id).first().map(String::as_str).filter(|text| text.chars().count() <= EMBLEM_MAX);
         let amount = short("price").map(Emblem::Price).or(short("figure").map(Emblem::Figure));
-        amount.or(self.step.map(Emblem::Step)).or(self.icon.as_ref().map(Emblem::Icon))
+        amount.or(self.icon.as_ref().map(Emblem::Icon)).or(self.step.map(Emblem::Step))
     }
 }
 
