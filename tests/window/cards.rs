@@ -24,6 +24,30 @@ fn until_alts(window: &Window, post: &Value, alts: &[&str]) {
     until_is("the alt texts", &json!(alts), PATIENCE, shown);
 }
 
+/// The design of the post's card.
+pub fn design(window: &Window, media: &Value) -> Value {
+    let card = window.call("find_cards", &json!({ "media": [media] }))[0]["card"]["id"].take();
+    window.call("get_card_design", &json!({ "card": card }))
+}
+
+/// Does something in the card dialog, and waits for the preview to change.
+fn redrawn(window: &Window, what: &str, act: impl FnOnce()) {
+    let preview = || window.script("return document.getElementById('card-preview').src", &[]);
+    let before = preview();
+    act();
+    until(what, PATIENCE, || (preview() != before).then_some(()));
+}
+
+fn frame_the_photo(window: &Window, input: &Input) {
+    redrawn(window, "another design", || by_id(window, "card-another-design").click());
+    redrawn(window, "the slider zooms", || by_id(window, "card-zoom").write(key::END));
+    redrawn(window, "it is reset", || by_id(window, "card-reset-photo").click());
+    input.point_at(window, &by_id(window, "card-frame"));
+    redrawn(window, "the wheel zooms", || input.wheel_up());
+    redrawn(window, "the mouse moves it", || input.pull(window, &by_id(window, "card-frame"), 200, 0));
+    redrawn(window, "a key moves it", || input.press("Down"));
+}
+
 #[test]
 fn a_dropped_photo_gets_a_headline_and_reaches_the_pds_with_its_alt_text() {
     let Some((pds, _)) = servers::servers() else { return };
@@ -37,11 +61,13 @@ fn a_dropped_photo_gets_a_headline_and_reaches_the_pds_with_its_alt_text() {
 
     let input = Input::for_dragging(&window);
     let photo = input.file("loaf.png", &picture::png(1_200, 900, 1));
-    let _drag = input.drop_files(&window, &window.field("Text of part 1"), &[&photo]);
+    let drag = input.drop_files(&window, &window.field("Text of part 1"), &[&photo]);
     window.find("//button[contains(@class, 'add-headline')]").click();
     window.find("//img[@id='card-preview'][@alt='Rye is back']");
     by_id(&window, "card-field-text").write("From six");
     window.find("//img[@id='card-preview'][@alt='Rye is back. From six']");
+    drop(drag);
+    frame_the_photo(&window, &input);
     inspect(&window, "card-dialog");
     window.press(&[key::CONTROL, key::ENTER]);
     until_alts(&window, &post, &["Rye is back. From six"]);
@@ -52,6 +78,10 @@ fn a_dropped_photo_gets_a_headline_and_reaches_the_pds_with_its_alt_text() {
     until_alts(&window, &post, &["Rye is back. From seven"]);
 
     let card = images(&window, &post).remove(0)["media"].take();
+    // moved right and down, it shows its top left, also after the edit
+    let framing = design(&window, &card)["designs"][0]["framing"].take();
+    let [zoom, x, y] = ["zoom", "x", "y"].map(|name| framing[name].as_u64().unwrap());
+    assert!(zoom > 100 && x < 500 && y < 500, "{framing}");
     window.command("Publish now");
     by_id(&window, "confirm-publish").click();
     let record = until("the post is on the PDS", PATIENCE, || person.posts_with("Rye is back").pop());

@@ -15,6 +15,7 @@ const NATIVE: &[&str] = &[
     "teams::",
     "tray::",
     // the system's keyboard, clipboard, dialogs and language
+    "cards::a_dropped_photo_",
     "client_review::",
     "library::",
     "planner::",

@@ -60,6 +60,7 @@ mod kept;
 mod languages;
 mod library;
 mod listening;
+mod looks;
 mod machine;
 mod mentions;
 mod navigation;

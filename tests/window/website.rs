@@ -2,11 +2,13 @@
 
 use std::time::Duration;
 
+use base64::Engine as _;
 use serde_json::{Value, json};
 use testkit::sites::Site;
 use testkit::window::{Input, Window, key};
 use testkit::{BlueskyPerson, servers, until};
 
+use crate::cards::design;
 use crate::desk::{Desk, PATIENCE, add_manual, by_id, go, inspect};
 use crate::onboarding::count_actions;
 use crate::week_chat::{answer, copied, copy_brief};
@@ -77,6 +79,34 @@ fn actions(window: &Window) -> u64 {
     window.script("return actions.length", &[]).as_u64().unwrap()
 }
 
+/// Steps that the user could skip, and that aren't counted.
+fn optional(window: &Window, steps: impl FnOnce()) {
+    let before = actions(window);
+    steps();
+    window.script("actions.length = arguments[0]", &[json!(before)]);
+}
+
+/// Picks Poster with the mouse, and goes on to Soft with the arrow keys.
+fn pick_a_look(window: &Window, input: &Input) {
+    shows(window, ".look-card img", 5);
+    window.find("//label[contains(., 'Suggested')][contains(@class, ' on')]");
+    by_id(window, "look-poster").click();
+    for look in ["Editorial", "Soft"] {
+        input.press("Right");
+        window.find(&format!("//label[@class='look on'][contains(., '{look}')]"));
+    }
+}
+
+fn another_design(window: &Window, input: &Input) {
+    let before = drafts(window)[0]["image"]["media"].take();
+    window.find("//article[1]//*[contains(@class, 'another-design')]");
+    window.find("//article//p").click();
+    input.press("d");
+    window.see_within("Design changed.", READING);
+    assert_ne!(drafts(window)[0]["image"]["media"], before);
+    shows(window, ".planned-post [aria-busy]", 0);
+}
+
 fn wait_for_focus(window: &Window, field: &str) {
     until(field, PATIENCE, || window.focus().starts_with(field).then_some(()));
 }
@@ -100,7 +130,8 @@ fn a_week_is_scheduled_from_a_website_in_at_most_twelve_actions() {
     input.type_text(&site.url());
     input.press("Return");
     window.see_within("Here’s what Sendoff found", READING);
-    window.shot("website-proposal");
+    optional(&window, || pick_a_look(&window, &input));
+    inspect(&window, "website-proposal");
     by_id(&window, "website-accept").click();
 
     until("the account is asked for", READING, || window.look_for("//*[@id='choose-bluesky']")).click();
@@ -120,8 +151,11 @@ fn a_week_is_scheduled_from_a_website_in_at_most_twelve_actions() {
     window.see_within("Imported 7 drafts.", READING);
     drop(clipboard);
     shows(&window, "#week-plan[data-writing='false'] .planned-post img", 7);
+    optional(&window, || another_design(&window, &input));
     inspect(&window, "website-week");
     let planned = drafts(&window);
+    let picture = &planned[0]["image"]["media"];
+    assert_eq!(design(&window, picture)["look"], "soft");
     by_id(&window, "plan-schedule-all").click();
     by_id(&window, "plan-outcome");
     let counted = actions(&window);
@@ -134,14 +168,18 @@ fn a_week_is_scheduled_from_a_website_in_at_most_twelve_actions() {
     let first = window.call("get_post", &json!({ "post": planned[0]["post"] }))["post"].take();
     window.call("publish_now", &json!({ "post": first["id"], "read": first["version"] }));
     let sent = until("the post is on the PDS", READING, || ada.posts_with("is called Mabel").pop());
-    assert!(sent.to_string().contains("app.bsky.embed.images"), "{sent}");
+    let blob = ada.blob(sent["value"]["embed"]["images"][0]["image"]["ref"]["$link"].as_str().unwrap());
+    let stored = window.call("get_image", &json!({ "media": picture, "size": "full" }))["data"].take();
+    assert!(stored == base64::engine::general_purpose::STANDARD.encode(blob), "the PDS has the new picture");
 
-    // the optional step, for the week after
+    // the contact sheet, for the week after
     window.command("Plan with an AI chat");
     window.find("//label[contains(., 'The week after')]").click();
     by_id(&window, "plan-photos").click();
     shows(&window, "img.plan-sheet", 1);
     inspect(&window, "website-photos");
+    window.press(&[key::ESCAPE]);
+    shows(&window, "img.plan-sheet", 0);
     by_id(&window, "plan-copy-photos").click();
     copied("image/png", b"\x89PNG");
 }

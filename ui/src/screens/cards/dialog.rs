@@ -2,12 +2,15 @@
 
 use std::rc::Rc;
 
-use contract::image_cards::{CardRendered, CardTemplates, ListCardTemplates, SaveCardTemplate};
+use contract::image_cards::{CardRendered, CardTemplates, ListCardTemplates, RenderCard, SaveCardTemplate};
+use contract::looks::GetCardDesign;
 use domain::account::Account;
 use domain::document::card_template::CardTemplate;
+use domain::id::DocumentId;
 use domain::image_cards::{Slide, sizes_for};
 use domain::post::Draft;
 use ui_state::screens::cards::design::{Change, Design, drawn};
+use ui_state::screens::looks::editor::{Edit, Editor};
 use yew::prelude::*;
 
 use super::form::Form;
@@ -15,18 +18,18 @@ use super::gallery::Gallery;
 use super::show_warnings;
 use super::slides::SlideBar;
 use super::stage::Stage;
-use crate::backend::{use_action, use_query};
+use crate::backend::{use_action, use_query, use_query_if};
 use crate::components::{Button, Dialog, Look, Notice, NoticeTone, Skeleton, TextInput, view};
 use crate::frame::context::use_frame;
 use crate::i18n::use_texts;
 use crate::platform;
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub start: Design,
-    /// It changes a card, instead of adding one.
+    /// The card that it changes, instead of adding one.
     #[prop_or_default]
-    pub editing: bool,
+    pub stored: Option<DocumentId>,
     /// It opens with the field for a carousel's text.
     #[prop_or_default]
     pub pasting: bool,
@@ -41,12 +44,36 @@ pub struct Props {
 
 #[component]
 pub fn CardDialog(props: &Props) -> Html {
+    let texts = use_texts();
+    let stored = use_query_if(props.stored.map(|card| GetCardDesign { card }));
+    let start = match &stored.data {
+        _ if props.stored.is_none() => Editor::new(props.start.clone()),
+        Some(design) => Editor::open(props.start.clone(), Option::as_ref(design)),
+        None => {
+            let problem = view(&stored, Html::default(), |_| Html::default());
+            return html! { <Dialog open={stored.error.is_some()} title={texts.cards.edit_card()} onclose={props.onclose.clone()}>{ problem }</Dialog> };
+        }
+    };
+    html! { <Designer {start} dialog={props.clone()} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct DesignerProps {
+    start: Editor,
+    dialog: Props,
+}
+
+#[component]
+fn Designer(DesignerProps { start, dialog: props }: &DesignerProps) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = texts.cards;
-    let design = use_reducer(|| props.start.clone());
-    let onchange = use_callback(design.dispatcher(), |change: Change, design| design.dispatch(change));
+    let editor = use_reducer(|| start.clone());
+    let design = &editor.card;
+    let onedit = use_callback(editor.dispatcher(), |edit: Edit, editor| editor.dispatch(edit));
+    let onchange = use_callback(onedit.clone(), |change: Change, onedit| onedit.emit(Edit::Card(change)));
     let templates = use_query(ListCardTemplates { persona: design.persona });
-    let all: Rc<CardTemplates> = templates.data.clone().unwrap_or_default();
+    let listed: Rc<CardTemplates> = templates.data.clone().unwrap_or_default();
+    let all = Rc::new(editor.templates(&listed));
     let (action, tried) = (use_action(), use_state_eq(|| 0_u32));
     let missing = design.missing(&all.built_in);
     // a card that is finished after the dialog was closed goes only to the library
@@ -57,6 +84,12 @@ pub fn CardDialog(props: &Props) -> Html {
     }
     let save = {
         let request = design.request(&all.built_in, sizes_for(&props.draft, &props.accounts, design.slides.len()));
+        let designed = editor.render(&request);
+        // starting from the stored card keeps its old drawing, but also its fixed size
+        let request = match start.card.size.is_some() && design.size.is_none() {
+            true => RenderCard { style: Some(editor.own_style(&all)), ..request },
+            false => RenderCard { card: props.stored, ..request },
+        };
         let (action, tried, missing) = (action.clone(), tried.clone(), missing.clone());
         let (onchange, ondone) = (onchange.clone(), props.ondone.clone());
         Callback::from(move |()| {
@@ -65,12 +98,16 @@ pub fn CardDialog(props: &Props) -> Html {
                 return tried.set(*tried + 1);
             }
             let (ondone, toaster, is_open) = (ondone.clone(), toaster.clone(), is_open.clone());
-            action.run(request.clone(), move |rendered| {
+            let finish = move |rendered: CardRendered| {
                 if *is_open.borrow() {
                     show_warnings(&rendered, texts, &toaster);
                     ondone.emit(rendered);
                 }
-            });
+            };
+            match &designed {
+                Some(designed) => action.run(designed.clone(), finish),
+                None => action.run(request.clone(), finish),
+            }
         })
     };
     let onkeydown = {
@@ -85,14 +122,14 @@ pub fn CardDialog(props: &Props) -> Html {
     };
     let wrong = missing.filter(|(slide, _)| *tried > 0 && *slide == design.current).map(|(_, field)| field);
     let body = view(&templates, html! { <Skeleton rows=6 /> }, |_| {
-        let design = (*design).clone();
+        let editor = (*editor).clone();
         html! {
             <>
-                <Gallery design={design.clone()} templates={all.clone()} onchange={onchange.clone()} />
-                <Form design={design.clone()} templates={all.clone()} wrong={wrong.clone()} refusals={*tried} choose_persona={props.start.persona.is_none()} onchange={onchange.clone()} />
+                <Gallery editor={editor.clone()} templates={listed.clone()} onchange={onchange.clone()} />
+                <Form editor={editor.clone()} templates={all.clone()} wrong={wrong.clone()} refusals={*tried} choose_persona={props.start.persona.is_none()} onedit={onedit.clone()} />
                 <div class="stack designer-side">
-                    <Stage design={design.clone()} templates={all.clone()} draft={props.draft.clone()} accounts={props.accounts.clone()} />
-                    <SlideBar {design} pasting={props.pasting} draft={props.draft.clone()} accounts={props.accounts.clone()} onchange={onchange.clone()} />
+                    <Stage {editor} templates={all.clone()} draft={props.draft.clone()} accounts={props.accounts.clone()} onedit={onedit.clone()} />
+                    <SlideBar design={design.clone()} pasting={props.pasting} draft={props.draft.clone()} accounts={props.accounts.clone()} onchange={onchange.clone()} />
                     if let Some(error) = action.error() { <Notice tone={NoticeTone::Bad}>{ texts.error(error) }</Notice> }
                 </div>
             </>
@@ -100,7 +137,7 @@ pub fn CardDialog(props: &Props) -> Html {
     });
     let Slide { template, fields, .. } = drawn(&design.slide(), &all.built_in);
     let template = CardTemplate { persona: design.persona, name: String::new(), template, style: design.style, fields };
-    let label = match (props.editing, design.slides.len()) {
+    let label = match (props.stored.is_some(), design.slides.len()) {
         (true, _) => texts.frame.save(),
         (false, 1) => t.add_card(),
         (false, _) => t.add_carousel(),
@@ -112,9 +149,9 @@ pub fn CardDialog(props: &Props) -> Html {
             <Button id="card-save" look={Look::Go} busy={action.is_busy()} disabled={templates.data.is_none()} onclick={save.reform(|_: MouseEvent| ())}>{ label }</Button>
         </>
     };
-    let title = if props.editing { t.edit_card() } else { t.new_card() };
+    let title = if props.stored.is_some() { t.edit_card() } else { t.new_card() };
     html! {
-        <Dialog open=true {title} wide=true form=true class="designer-dialog" sticky={design.differs_from(&props.start)} onclose={props.onclose.clone()} {footer}>
+        <Dialog open=true {title} wide=true form=true class="designer-dialog" sticky={editor.differs_from(start)} onclose={props.onclose.clone()} {footer}>
             <div class="designer" {onkeydown}>{ body }</div>
         </Dialog>
     }

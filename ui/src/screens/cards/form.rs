@@ -4,25 +4,21 @@ use std::rc::Rc;
 
 use contract::image_cards::{CardTemplates, FieldKind, FieldView};
 use contract::personas::ListPersonas;
-use contract::posts::{ImageSize, ImportImage};
-use contract::{ApiError, BadFile};
+use contract::posts::ImageSize;
 use domain::id::{MediaId, PersonaId};
 use domain::image_cards::{Align, CardSize, Focus, Scheme, Slide, Style, Typeface};
-use domain::media::MediaType;
 use gloo_timers::callback::Timeout;
-use ui_state::screens::cards::design::{Change, Design};
-use web_sys::HtmlInputElement;
+use ui_state::screens::cards::design::Change;
+use ui_state::screens::looks::editor::{Edit, Editor};
 use yew::prelude::*;
 
 use super::choices;
-use crate::backend::{call_for, use_action, use_query};
+use crate::backend::use_query;
 use crate::components::{Button, Field, Icon, IconButton, Picture, Select, Switch, TextArea, TextInput};
 use crate::frame::persona::use_persona;
 use crate::i18n::use_texts;
-use crate::screens::compose::ShelfDialog;
-use crate::{files, platform};
-
-const STILLS: &[MediaType] = &[MediaType::Jpeg, MediaType::Png, MediaType::Webp];
+use crate::platform;
+use crate::screens::looks::PhotoPicker;
 
 fn field_id(field: &str) -> String {
     format!("card-field-{field}")
@@ -41,7 +37,7 @@ fn select<T: Copy + PartialEq + 'static>(
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub design: Design,
+    pub editor: Editor,
     pub templates: Rc<CardTemplates>,
     /// The required field that is empty.
     pub wrong: Option<String>,
@@ -49,12 +45,15 @@ pub struct Props {
     pub refusals: u32,
     /// Nothing else says whose brand it is.
     pub choose_persona: bool,
-    pub onchange: Callback<Change>,
+    pub onedit: Callback<Edit>,
 }
 
 #[component]
-pub fn Form(Props { design, templates, wrong, refusals, choose_persona, onchange }: &Props) -> Html {
-    let t = use_texts().cards;
+pub fn Form(Props { editor, templates, wrong, refusals, choose_persona, onedit }: &Props) -> Html {
+    let texts = use_texts();
+    let t = texts.cards;
+    let design = &editor.card;
+    let onchange = onedit.reform(Edit::Card);
     let personas = use_query(ListPersonas {}).data.unwrap_or_default();
     let may_choose = use_persona().is_none() && *choose_persona && !personas.is_empty();
     let first = field_id(wrong.as_deref().unwrap_or("headline"));
@@ -97,18 +96,25 @@ pub fn Form(Props { design, templates, wrong, refusals, choose_persona, onchange
         let found = personas.iter().find(|one| Some(one.persona.id) == id);
         found.map_or(t.no_persona().to_owned(), |one| one.persona.text.name.clone())
     };
+    let use_look = onedit.reform(|_: MouseEvent| {
+        platform::focus_when_drawn("card-another-design");
+        Edit::UseLook
+    });
     html! {
         <div class="stack designer-form">
             if may_choose { { select(("card-persona", t.brand()), &ids, design.persona, persona_name, onchange.reform(Change::Persona)) } }
             <>{ for template.fields.iter().map(field) }</>
-            if template.photo { <PhotoField persona={design.persona} photo={slide.photo} focus={slide.focus} onchange={onchange.clone()} /> }
+            if template.photo { <PhotoField persona={design.persona} photo={slide.photo} focus={(!editor.has_look()).then_some(slide.focus)} onchange={onchange.clone()} /> }
             <div class="designer-look">
-                { select(("card-scheme", t.colours()), &[Scheme::Brand, Scheme::Light, Scheme::Dark, Scheme::Tint], scheme,
-                    |one| t.scheme(one).to_owned(), set_style.reform(move |one| Style { scheme: Some(one), ..style })) }
-                { select(("card-typeface", t.font()), &[Typeface::Sans, Typeface::Serif], typeface,
-                    |one| t.typeface(one).to_owned(), set_style.reform(move |one| Style { typeface: Some(one), ..style })) }
-                { select(("card-align", t.alignment()), &[Align::Start, Align::Center], align,
-                    |one| t.align(one).to_owned(), set_style.reform(move |one| Style { align: Some(one), ..style })) }
+                if !editor.has_look() {
+                    <Button id="card-use-look" icon={Icon::Sparkle} onclick={use_look}>{ texts.looks.use_look() }</Button>
+                    { select(("card-scheme", t.colours()), &[Scheme::Brand, Scheme::Light, Scheme::Dark, Scheme::Tint], scheme,
+                        |one| t.scheme(one).to_owned(), set_style.reform(move |one| Style { scheme: Some(one), ..style })) }
+                    { select(("card-typeface", t.font()), &[Typeface::Sans, Typeface::Serif], typeface,
+                        |one| t.typeface(one).to_owned(), set_style.reform(move |one| Style { typeface: Some(one), ..style })) }
+                    { select(("card-align", t.alignment()), &[Align::Start, Align::Center], align,
+                        |one| t.align(one).to_owned(), set_style.reform(move |one| Style { align: Some(one), ..style })) }
+                }
                 { select(("card-size", t.size()), &sizes, design.size, size_name, onchange.reform(Change::Size)) }
                 <Switch id="card-logo" label={t.show_logo()} on={!style.hide_logo} onchange={set_style.reform(move |on: bool| Style { hide_logo: !on, ..style })} />
                 <Switch id="card-name" label={t.show_name()} on={!style.hide_name} onchange={set_style.reform(move |on: bool| Style { hide_name: !on, ..style })} />
@@ -121,62 +127,45 @@ pub fn Form(Props { design, templates, wrong, refusals, choose_persona, onchange
 struct PhotoProps {
     persona: Option<PersonaId>,
     photo: Option<MediaId>,
-    focus: Focus,
+    /// `None` in a look, where the photo is moved in the preview.
+    focus: Option<Focus>,
     onchange: Callback<Change>,
-}
-
-async fn import(file: web_sys::File, persona: Option<PersonaId>) -> Result<MediaId, ApiError> {
-    if file.size() > files::BYTES_MAX {
-        return Err(BadFile::ManyBytes.into());
-    }
-    let data = files::read_whole(&file, Callback::noop()).await.ok_or(BadFile::Damaged)?;
-    Ok(call_for(persona, ImportImage { name: file.name(), data }).await?.media.id)
 }
 
 #[component]
 fn PhotoField(props: &PhotoProps) -> Html {
     let texts = use_texts();
     let t = texts.cards;
-    let (input, picking, action) = (use_node_ref(), use_state_eq(|| false), use_action());
-    let (set_photo, set_picking) = (props.onchange.reform(Change::Photo), picking.setter().to_callback());
-    let persona = use_persona();
-    let onchange = {
-        let (action, set_photo, persona) = (action.clone(), set_photo.clone(), props.persona.or(persona));
-        Callback::from(move |event: Event| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            let Some(file) = files::files_of(input.files()).pop() else { return };
-            input.set_value("");
-            let set_photo = set_photo.clone();
-            action.try_spawn(async move { import(file, persona).await.map(|photo| set_photo.emit(Some(photo))) });
-        })
-    };
-    let upload = {
-        let input = input.clone();
-        Callback::from(move |_: MouseEvent| input.cast::<HtmlInputElement>().iter().for_each(|input| input.click()))
-    };
+    let picking = use_state_eq(|| false);
+    let set_picking = picking.setter().to_callback();
+    let set_photo = props.onchange.reform(Change::Photo);
     let onpick = {
-        let (set_photo, set_picking) = (set_photo.clone(), set_picking.clone());
-        Callback::from(move |media: Vec<MediaId>| {
+        let set_picking = set_picking.clone();
+        let set_photo = set_photo.clone();
+        Callback::from(move |photo: Option<MediaId>| {
             set_picking.emit(false);
-            set_photo.emit(media.first().copied());
+            set_photo.emit(photo);
         })
     };
-    let focuses = [Focus::Center, Focus::Top, Focus::Bottom, Focus::Left, Focus::Right];
-    let (options, value, on_focus) =
-        choices(&focuses, props.focus, |one| t.focus(one).to_owned(), props.onchange.reform(Change::Focus));
+    let focus = props.focus.map(|focus| {
+        let focuses = [Focus::Center, Focus::Top, Focus::Bottom, Focus::Left, Focus::Right];
+        let (options, value, onchange) =
+            choices(&focuses, focus, |one| t.focus(one).to_owned(), props.onchange.reform(Change::Focus));
+        html! { <Select id="card-focus" label={t.photo_focus()} {options} {value} {onchange} /> }
+    });
+    let has_photo = props.photo.is_some();
+    let label = if has_photo { texts.looks.change_photo() } else { texts.looks.choose_photo() };
     html! {
-        <Field id="card-photo" label={t.photo()} optional=true error={action.error().map(|error| AttrValue::from(texts.error(error)))}>
+        <Field id="card-photo" label={t.photo()} optional=true>
             <div class="row wrap designer-photo">
                 if let Some(media) = props.photo { <Picture {media} alt="" size={ImageSize::Thumb} /> }
-                <Button id="card-photo" onclick={set_picking.reform(|_: MouseEvent| true)}>{ texts.library.title() }</Button>
-                <Button id="card-upload" busy={action.is_busy()} onclick={upload}>{ t.upload() }</Button>
-                if props.photo.is_some() {
-                    <Select id="card-focus" label={t.photo_focus()} {options} {value} onchange={on_focus} />
+                <Button id="card-photo" onclick={set_picking.reform(|_: MouseEvent| true)}>{ label }</Button>
+                if has_photo {
+                    { focus }
                     <IconButton icon={Icon::Cross} label={t.remove_photo()} onclick={set_photo.reform(|_: MouseEvent| None)} />
                 }
-                <input ref={input} type="file" class="hidden" accept="image/*" tabindex="-1" aria-hidden="true" {onchange} />
             </div>
-            if *picking { <ShelfDialog open=true only={Some(STILLS)} {onpick} onclose={set_picking.reform(|()| false)} /> }
+            if *picking { <PhotoPicker persona={props.persona} may_remove={has_photo} {onpick} onclose={set_picking.reform(|()| false)} /> }
         </Field>
     }
 }

@@ -3,8 +3,10 @@
 use std::rc::Rc;
 
 use contract::image_cards::{CardTemplates, DeleteCardTemplate, PreviewCard};
+use contract::looks::PreviewDesign;
 use domain::id::DocumentId;
-use ui_state::screens::cards::design::{Change, Design, previewed};
+use ui_state::screens::cards::design::{Change, previewed};
+use ui_state::screens::looks::editor::{Edit, Editor};
 use yew::prelude::*;
 
 use super::use_debounced;
@@ -18,24 +20,24 @@ const THUMBNAIL_SIDE: u32 = 200;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub design: Design,
+    pub editor: Editor,
     pub templates: Rc<CardTemplates>,
     pub onchange: Callback<Change>,
 }
 
 #[component]
-pub fn Gallery(Props { design, templates, onchange }: &Props) -> Html {
+pub fn Gallery(Props { editor, templates, onchange }: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = texts.cards;
-    let settled = use_debounced(design.clone(), DEBOUNCE_MS);
+    let settled = use_debounced(editor.clone(), DEBOUNCE_MS);
     let picked = use_state_eq(|| None::<DocumentId>);
-    let current = design.slide().template;
+    let current = editor.card.slide().template;
     let saved = templates.saved.iter().find(|saved| Some(saved.id) == *picked && saved.text.template == current);
     let choice = |key: String, name: &str, id: Option<DocumentId>, checked: bool, change: Change| {
-        let shown = settled.clone().with(change.clone());
-        let slide = previewed(&shown.slide(), &templates.built_in, |field| t.example(field));
-        let (persona, style, side) = (shown.persona, shown.style, Some(THUMBNAIL_SIDE));
-        let request = PreviewCard { persona, slide, style, side, ..PreviewCard::default() };
+        let shown = settled.clone().with(Edit::Card(change.clone()));
+        let slide = previewed(&shown.card.slide(), &shown.templates(templates).built_in, |field| t.example(field));
+        let (persona, style, side) = (shown.card.persona, shown.card.style, Some(THUMBNAIL_SIDE));
+        let request = shown.preview(PreviewCard { persona, slide, style, side, ..PreviewCard::default() }, templates);
         let (onchange, picked) = (onchange.clone(), picked.setter());
         let onchange = move |_: Event| {
             picked.set(id);
@@ -69,14 +71,14 @@ pub fn Gallery(Props { design, templates, onchange }: &Props) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct ThumbnailProps {
-    request: PreviewCard,
+    request: PreviewDesign,
 }
 
 #[component]
 fn Thumbnail(props: &ThumbnailProps) -> Html {
     match use_query(props.request.clone()).data {
-        Some(preview) => {
-            html! { <img class="designer-thumbnail" src={preview.image.clone()} alt="" draggable="false" /> }
+        Some(drawn) => {
+            html! { <img class="designer-thumbnail" src={drawn.preview.image.clone()} alt="" draggable="false" /> }
         }
         None => html! { <span class="designer-thumbnail" /> },
     }

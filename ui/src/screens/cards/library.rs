@@ -100,7 +100,7 @@ pub fn DesignButton(props: &DesignProps) -> Html {
         Some((card, slide)) => (Design::of(card, *slide), texts.cards.edit_card()),
         None => (Design::new(persona.or(props.owner), "", Some(media)), texts.cards.add_headline()),
     };
-    let editing = card.is_some();
+    let stored = cards.first().map(|found| found.card.id);
     let ondone = {
         let (show, onsaved) = (show.clone(), props.onsaved.clone());
         Callback::from(move |rendered: CardRendered| {
@@ -112,7 +112,7 @@ pub fn DesignButton(props: &DesignProps) -> Html {
     html! {
         <>
             <Button class="design-card" icon={Icon::Card} onclick={show.reform(|_: MouseEvent| true)}>{ label }</Button>
-            if *open { <CardDialog {start} {editing} {ondone} onclose={show.reform(|()| false)} /> }
+            if *open { <CardDialog {start} {stored} {ondone} onclose={show.reform(|()| false)} /> }
         </>
     }
 }

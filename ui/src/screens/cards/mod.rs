@@ -2,6 +2,7 @@
 
 mod dialog;
 mod form;
+mod framing;
 mod gallery;
 mod library;
 mod slides;

@@ -3,17 +3,44 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use contract::library::{ListMedia, MediaFilter, MediaSort};
+use contract::image_cards::{FindCards, FoundCard};
+use contract::library::{ListMedia, MediaFilter, MediaList, MediaSort};
 use domain::id::MediaId;
 use domain::media::MediaType;
 use web_sys::HtmlInputElement;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::use_query_if;
+use crate::backend::{call, use_query_if};
 use crate::components::{Button, Dialog, Glyph, Icon, Look, Skeleton, view};
 use crate::frame::context::use_frame;
 use crate::screens::library::{MediaGrid, Press};
 use crate::state::shelf::{Choice, Way};
+
+/// The most files that `find_cards` takes.
+const LOOKUP_MAX: usize = 1_000;
+
+/// Those of the files that are cards, or `None` until that is known for the first time.
+#[hook]
+fn use_cards(list: Option<Rc<MediaList>>) -> Option<Rc<BTreeSet<MediaId>>> {
+    let known = use_mut_ref(|| None::<Rc<BTreeSet<MediaId>>>);
+    let redraw = use_force_update();
+    let cards = known.borrow().clone();
+    use_effect_with(list, move |list| {
+        let Some(list) = list.clone() else { return };
+        spawn_local(async move {
+            let mut found = BTreeSet::new();
+            for lines in list.lines.chunks(LOOKUP_MAX) {
+                let media = lines.iter().map(|line| line.media).collect();
+                // after an error, a list with cards in it is better than none
+                found.extend(call(FindCards { media }).await.unwrap_or_default().iter().flat_map(FoundCard::files));
+            }
+            Rc::make_mut(known.borrow_mut().get_or_insert_default()).extend(found);
+            redraw.force_update();
+        });
+    });
+    cards
+}
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -21,6 +48,12 @@ pub struct Props {
     /// Picks one file of these types, instead of any images and videos.
     #[prop_or_default]
     pub only: Option<&'static [MediaType]>,
+    /// Leaves out cards, and picks with one press.
+    #[prop_or_default]
+    pub photos: bool,
+    /// With `photos`, the other ways to get one.
+    #[prop_or_default]
+    pub actions: Html,
     /// In the order in which they were chosen.
     pub onpick: Callback<Vec<MediaId>>,
     pub onclose: Callback<()>,
@@ -48,14 +81,19 @@ pub fn ShelfDialog(props: &Props) -> Html {
         });
     }
     let only = props.only;
-    let lines = use_memo(list.data.clone(), |list| {
+    let cards = use_cards(list.data.clone().filter(|_| props.photos));
+    let lines = use_memo((list.data.clone(), cards.clone()), |(list, cards)| {
         let is_wanted = |kind: MediaType| only.map_or(!kind.is_attachment(), |types| types.contains(&kind));
-        list.iter().flat_map(|list| &list.lines).filter(|line| is_wanted(line.kind)).cloned().collect::<Vec<_>>()
+        let is_card = |media: MediaId| cards.as_ref().is_some_and(|cards| cards.contains(&media));
+        let lines = list.iter().flat_map(|list| &list.lines);
+        lines.filter(|line| is_wanted(line.kind) && !is_card(line.media)).cloned().collect::<Vec<_>>()
     });
     let order: Rc<Vec<MediaId>> = use_memo(lines.clone(), |lines| lines.iter().map(|line| line.media).collect());
     let shown = current.filter(|current| order.contains(current));
     let chosen: Rc<BTreeSet<MediaId>> = Rc::new(picked.iter().copied().collect());
-    let onpress = {
+    let onpress = if props.photos {
+        props.onpick.reform(|(media, _): (MediaId, Press)| vec![media])
+    } else {
         let (current, picked) = (current.setter(), picked.clone());
         Callback::from(move |(media, _): (MediaId, Press)| {
             let mut next = (*picked).clone();
@@ -115,6 +153,8 @@ pub fn ShelfDialog(props: &Props) -> Html {
         })
     };
     let body = view(&list, html! { <Skeleton rows=4 /> }, |list| match (list.total, lines.is_empty()) {
+        _ if props.photos && cards.is_none() => html! { <Skeleton rows=4 /> },
+        (_, true) if props.photos && text.is_empty() => html! { <p class="muted">{ texts.looks.no_photos() }</p> },
         (0, _) => html! { <p class="muted">{ t.pick_empty() }</p> },
         (_, true) => html! { <p class="muted" role="status">{ t.nothing_found() }</p> },
         _ => html! {
@@ -125,13 +165,16 @@ pub fn ShelfDialog(props: &Props) -> Html {
     let count = if picked.is_empty() { usize::from(shown.is_some()) } else { picked.len() };
     let footer = html! {
         <>
-            <span class="grow sm muted">{ t.pick_hint() }</span>
+            if props.photos { { props.actions.clone() } } else { <span class="grow sm muted">{ t.pick_hint() }</span> }
             <Button look={Look::Quiet} onclick={props.onclose.reform(|_: MouseEvent| ())}>{ texts.frame.cancel() }</Button>
-            <Button id="pick-insert" look={Look::Go} disabled={count == 0} onclick={insert.reform(|_: MouseEvent| ())}>{ t.insert(count) }</Button>
+            if !props.photos {
+                <Button id="pick-insert" look={Look::Go} disabled={count == 0} onclick={insert.reform(|_: MouseEvent| ())}>{ t.insert(count) }</Button>
+            }
         </>
     };
+    let title = if props.photos { texts.looks.choose_photo() } else { t.pick() };
     html! {
-        <Dialog open={props.open} title={t.pick()} wide=true onclose={props.onclose.clone()} {footer} class="pick-dialog">
+        <Dialog open={props.open} {title} wide=true onclose={props.onclose.clone()} {footer} class="pick-dialog">
             <div class="pick" {onkeydown}>
                 <span class="filter-text">
                     <Glyph icon={Icon::Search} />

@@ -1,12 +1,10 @@
-//! A persona's logo, colours and fonts. Each change is saved at once.
+//! A persona's look, logo, colours and fonts. Each change is saved at once.
 
-use contract::image_cards::PreviewCard;
 use contract::personas::{GetPersonaBrand, SavePersonaBrand};
 use domain::document::Body as _;
 use domain::document::brand::Brand;
 use domain::document::persona_brand::PersonaBrand;
 use domain::id::PersonaId;
-use domain::image_cards::Slide;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -15,6 +13,7 @@ use crate::backend::use_query;
 use crate::components::{Button, Field, Icon, IconButton, Picture, Skeleton, TextInput, view};
 use crate::frame::context::use_frame;
 use crate::platform::set_property;
+use crate::screens::looks::PersonaLookPicker;
 use crate::screens::plan::LogoField;
 
 /// What each added colour starts as.
@@ -97,6 +96,7 @@ fn Form(props: &BrandProps) -> Html {
     html! {
         <div class="card stack persona-brand">
             <Preview brand={form.clone()} name={props.name.clone()} />
+            if let Some(persona) = form.persona { <PersonaLookPicker {persona} /> }
             <LogoField id="persona-logo" hint={t.logo_hint()} persona={form.persona} is_set={form.logo.is_some()}
                 onchange={save.reform(move |logo| PersonaBrand { logo, ..for_logo.clone() })} />
             <Field id="persona-colour-0" label={t.colours()} hint={t.colours_hint()} error={is_wrong.then(|| AttrValue::from(t.colour_wrong()))}>
@@ -107,9 +107,6 @@ fn Form(props: &BrandProps) -> Html {
             </Field>
             if let Some(persona) = form.persona {
                 <FontFields {persona} text={form.font.clone()} ontext={save.reform(move |font| PersonaBrand { font, ..for_font.clone() })} />
-                <div class="persona-cards">
-                    { for ["statement", "offer", "list"].into_iter().map(|template| html! { <Example {persona} {template} /> }) }
-                </div>
             }
         </div>
     }
@@ -138,24 +135,5 @@ fn Preview(props: &BrandProps) -> Html {
             </div>
             <p class="hint">{ texts.personas.brand_hint() }</p>
         </div>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct ExampleProps {
-    persona: PersonaId,
-    template: &'static str,
-}
-
-/// A card in the stored brand.
-#[component]
-fn Example(props: &ExampleProps) -> Html {
-    let (texts, ..) = use_frame();
-    let fields = ["headline", "text", "price", "items"].map(|id| (id.to_owned(), texts.cards.example(id).to_owned()));
-    let slide = Slide { template: props.template.to_owned(), fields: fields.into(), ..Slide::default() };
-    let card =
-        use_query(PreviewCard { persona: Some(props.persona), slide, side: Some(480), ..PreviewCard::default() });
-    html! {
-        <div>if let Some(card) = &card.data { <img src={card.image.clone()} alt="" /> }</div>
     }
 }

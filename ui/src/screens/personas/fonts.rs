@@ -53,7 +53,7 @@ pub fn FontFields(props: &Props) -> Html {
         Callback::from(move |()| {
             let (saves, has_none) = (saves.clone(), has_none.setter());
             reading.run(FindWebsiteFonts { url: url.clone() }, move |fonts: WebsiteFonts| {
-                has_none.set(fonts == WebsiteFonts::default());
+                has_none.set(fonts.headline.is_empty() && fonts.text.is_empty());
                 for (save, family) in
                     saves.iter().zip([fonts.headline, fonts.text]).filter(|(_, name)| !name.is_empty())
                 {

@@ -23,6 +23,7 @@ use crate::frame::unassigned::use_is_unassigned;
 use crate::route::{Route, use_go};
 use crate::screens::audiences::Audiences;
 use crate::screens::facts::PersonaFacts;
+use crate::screens::looks::RedrawQuestion;
 use crate::screens::plan::BrandRow;
 use crate::screens::queues::Queues;
 use crate::state::keys::Cmd;
@@ -231,6 +232,9 @@ pub fn PersonasScreen(props: &Props) -> Html {
                 <div class="persona-tab">
                     <ContextProvider<PersonaScope> context={PersonaScope(persona)}>{ content }</ContextProvider<PersonaScope>>
                     if tab == Route::Brand && only.is_none() && may { <div class="card"><BrandRow /></div> }
+                    if let Some(persona) = persona.filter(|_| may && (is_first_tab || tab == Route::Brand)) {
+                        <RedrawQuestion key={persona.to_string()} {persona} at_once={tab == Route::Brand} />
+                    }
                 </div>
             </div>
         }

@@ -4,6 +4,7 @@
 mod address;
 mod connect;
 mod first_week;
+mod look;
 mod proposal;
 mod sections;
 mod session;

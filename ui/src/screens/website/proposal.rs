@@ -1,11 +1,13 @@
 //! The page on which a proposal is corrected and accepted.
 
+use contract::looks::SaveLook;
 use contract::website::AcceptPersona;
 use domain::document::persona_brand::PersonaBrand;
 use ui_state::screens::website::{Item, Review, short_url};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
+use super::look::LookSection;
 use super::sections::{self, Accounts};
 use super::session::{Session, State, Step};
 use crate::backend::call;
@@ -49,6 +51,7 @@ pub fn Proposal(props: &Props) -> Html {
                 <header><h2>{ t.found() }</h2><p class="website-lead">{ lead }</p></header>
                 if proposal.persona.is_some() { <Notice>{ t.adds_to_persona() }</Notice> }
                 <Identity session={session.clone()} {fault} />
+                <LookSection session={session.clone()} />
                 if !state.is_bio { { sections::photos(session, review, texts) } }
                 <div class="website-columns">
                     { sections::facts(session, review, texts) }
@@ -86,11 +89,18 @@ fn accept(session: &Session, toaster: &Toaster) {
         None => return,
     };
     session.change(|state| (state.step, state.error) = (Step::Saving, None));
+    let look = state.look;
     let (session, toaster) = (session.clone(), toaster.clone());
     spawn_local(async move {
         let (t, name) = (toaster.texts.website, proposal.name.clone());
         match call(AcceptPersona { proposal }).await {
             Ok(accepted) => {
+                // before the week is drawn
+                if let Some(look) = look
+                    && let Err(error) = call(SaveLook { persona: accepted.persona, look }).await
+                {
+                    toaster.fail(&error);
+                }
                 toaster.say(t.is_set_up(&name));
                 if !accepted.missing.is_empty() {
                     toaster.point_out(t.missing_images(accepted.missing.len()));

@@ -7,6 +7,7 @@ use std::rc::Rc;
 use contract::ApiError;
 use contract::website::{PersonaProposed, ProposePersona, SkippedPage};
 use domain::id::PersonaId;
+use domain::looks::Look;
 use ui_state::screens::website::Review;
 use yew::prelude::*;
 
@@ -33,6 +34,8 @@ pub struct State {
     pub is_bio: bool,
     pub error: Option<ApiError>,
     pub review: Option<Review>,
+    /// The look that the user picked.
+    pub look: Option<Look>,
     pub previews: BTreeMap<String, AttrValue>,
     pub skipped: Vec<SkippedPage>,
 }
@@ -53,6 +56,7 @@ impl State {
     pub fn show(&mut self, proposed: PersonaProposed) {
         self.previews = proposed.previews.into_iter().map(|(url, image)| (url, AttrValue::Rc(image.into()))).collect();
         (self.review, self.skipped) = (Some(Review::new(proposed.proposal)), proposed.skipped);
+        self.look = None;
         self.step = Step::Review;
     }
 }

@@ -13,6 +13,7 @@ use crate::backend::use_query_if;
 use crate::components::facts::contradictions;
 use crate::components::{Glyph, Icon, IconButton, NetworkIcon, Picture, network_icons, networks};
 use crate::frame::context::use_frame;
+use crate::screens::looks::PostPicture;
 use crate::state::keys::{Cmd, Shortcut, caps};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -109,9 +110,11 @@ pub fn Card(props: &Props) -> Html {
             aria-busy={is_busy.then_some("true")}
             onfocusin={props.act.reform(move |_: FocusEvent| (post, Act::Select))}
         >
-            <div class="planned-picture" onclick={on(Act::Edit)}>
-                if let Some(image) = &draft.image { <Picture media={image.media} alt={image.alt.clone()} /> } else { <Glyph {icon} /> }
-            </div>
+            <PostPicture {post} persona={draft.persona} media={draft.image.as_ref().map(|image| image.media)} may_edit={props.may_edit} is_current={props.is_current}>
+                <div class="planned-picture" onclick={on(Act::Edit)}>
+                    if let Some(image) = &draft.image { <Picture media={image.media} alt={image.alt.clone()} /> } else { <Glyph {icon} /> }
+                </div>
+            </PostPicture>
             <div class="planned-body">
                 <div class="row wrap planned-head">
                     <time class="grow" title={clock.full(draft.at)}>{ &moment }</time>

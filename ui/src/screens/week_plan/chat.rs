@@ -4,16 +4,13 @@ use contract::models::GetAssistant;
 use contract::week_brief::{GetWeekBrief, WeekBrief};
 use domain::id::PersonaId;
 use jiff::civil::Date;
-use ui_state::clipboard::copy_image;
-use web_sys::HtmlImageElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::answer::{Answer, FIELD, refusal};
+use super::contact_sheet::{COPY_PHOTOS, ContactSheet};
 use crate::backend::{Query, use_query};
-use crate::components::{
-    Button, Dialog, Glyph, Icon, IconButton, Look, Notice, NoticeTone, Segmented, Skeleton, TextArea, view,
-};
+use crate::components::{Button, Dialog, Glyph, Icon, IconButton, Look, Notice, NoticeTone, Segmented, TextArea};
 use crate::frame::context::use_frame;
 use crate::platform;
 use crate::screens::assistant::ModelSetup;
@@ -23,6 +20,7 @@ pub const COPY: &str = "plan-copy-brief";
 pub fn brief_request(persona: PersonaId, from: Option<Date>) -> GetWeekBrief {
     let mut request = GetWeekBrief::default();
     (request.persona, request.from) = (Some(persona), from);
+    request.contact_sheet = true;
     request
 }
 
@@ -30,12 +28,6 @@ pub fn brief_request(persona: PersonaId, from: Option<Date>) -> GetWeekBrief {
 #[hook]
 pub fn use_local_only(persona: PersonaId) -> bool {
     use_query(GetAssistant {}).data.is_some_and(|it| it.local_only || it.local_only_personas.contains(&persona))
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Shown {
-    Brief,
-    Photos,
 }
 
 #[derive(Properties, PartialEq)]
@@ -61,7 +53,7 @@ pub struct Props {
 pub fn Chat(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let (t, answer) = (texts.week_plan, &props.answer);
-    let (shown, copied) = (use_state_eq(|| None::<Shown>), use_state_eq(|| None::<GetWeekBrief>));
+    let (shown, copied) = (use_state_eq(|| false), use_state_eq(|| None::<GetWeekBrief>));
     // the choice of a model stays until it has reported one
     let (offers_model, is_unfolded) = (*use_state(|| !props.has_model), use_state_eq(|| false));
     let onchoosing = props.onchoosing.clone();
@@ -78,13 +70,14 @@ pub fn Chat(props: &Props) -> Html {
             let (toaster, request, copied, shown) = (toaster.clone(), request.clone(), copied.clone(), shown.clone());
             spawn_local(async move {
                 if platform::copy(&brief.text).await.is_err() {
-                    shown.set(Some(Shown::Brief));
+                    shown.set(true);
                     return toaster.complain(t.chat_brief_failed());
                 }
                 toaster.say(t.chat_brief_copied());
                 copied.set(Some(request));
-                shown.set(None);
-                platform::after_dialog(|| platform::focus_id(FIELD));
+                shown.set(false);
+                let next_step = if brief.contact_sheet.is_some() { COPY_PHOTOS } else { FIELD };
+                platform::after_dialog(move || platform::focus_id(next_step));
             });
         })
     };
@@ -105,12 +98,10 @@ pub fn Chat(props: &Props) -> Html {
                 <div class="row wrap">
                     <Button id={COPY} look={if is_copied { Look::Plain } else { Look::Go }} icon={if is_copied { Icon::Check } else { Icon::Copy }}
                         disabled={is_refused} busy={brief.is_none() && !is_refused} onclick={copy.clone()}>{ t.chat_copy_brief() }</Button>
-                    <Button id="plan-read-brief" look={Look::Quiet} disabled={brief.is_none()} onclick={show.reform(|_: MouseEvent| Some(Shown::Brief))}>{ t.chat_read_brief() }</Button>
-                    if brief.as_ref().is_some_and(|brief| !brief.photos.is_empty()) {
-                        <Button id="plan-photos" look={Look::Quiet} onclick={show.reform(|_: MouseEvent| Some(Shown::Photos))}>{ t.chat_add_photos() }</Button>
-                    }
+                    <Button id="plan-read-brief" look={Look::Quiet} disabled={brief.is_none()} onclick={show.reform(|_: MouseEvent| true)}>{ t.chat_read_brief() }</Button>
                 </div>
             </li>
+            if let Some(image) = props.brief.data.as_ref().and_then(|brief| brief.contact_sheet.clone()) { <ContactSheet {image} /> }
             <li class="stack">
                 <label class="label" for={FIELD}>{ t.chat_paste_step() }</label>
                 <TextArea id={FIELD} rows=3 label={t.chat_paste_step()} placeholder={t.chat_paste_hint()} value={(*answer.text).clone()}
@@ -153,50 +144,9 @@ pub fn Chat(props: &Props) -> Html {
                     </details>
                 }
             }
-            <Dialog open={*shown == Some(Shown::Brief)} title={t.chat_brief()} wide=true reading=true onclose={show.reform(|()| None)} footer={copy_brief}>
+            <Dialog open={*shown} title={t.chat_brief()} wide=true reading=true onclose={show.reform(|()| false)} footer={copy_brief}>
                 <pre class="assistant-prompt" dir="auto">{ brief.as_ref().map(|brief| brief.text.as_str()).unwrap_or_default() }</pre>
             </Dialog>
-            if *shown == Some(Shown::Photos) { <Photos request={props.request.clone()} onclose={show.reform(|()| None)} /> }
         </section>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct PhotosProps {
-    request: GetWeekBrief,
-    onclose: Callback<()>,
-}
-
-/// The contact sheet, for a chat that can see images.
-#[component]
-fn Photos(props: &PhotosProps) -> Html {
-    let (texts, _, toaster) = use_frame();
-    let (t, node) = (texts.week_plan, use_node_ref());
-    let mut request = props.request.clone();
-    request.contact_sheet = true;
-    let brief = use_query(request);
-    let onclick = {
-        let (node, onclose) = (node.clone(), props.onclose.clone());
-        move |_: MouseEvent| {
-            let Some(image) = node.cast::<HtmlImageElement>() else { return };
-            let (toaster, onclose) = (toaster.clone(), onclose.clone());
-            spawn_local(async move {
-                if copy_image(&image).await.is_err() {
-                    return toaster.complain(t.chat_photos_failed());
-                }
-                toaster.say(t.chat_photos_copied());
-                onclose.emit(());
-            });
-        }
-    };
-    let is_there = brief.data.as_ref().is_some_and(|brief| brief.contact_sheet.is_some());
-    let footer = html! { <Button id="plan-copy-photos" look={Look::Go} icon={Icon::Copy} disabled={!is_there} {onclick}>{ t.chat_copy_photos() }</Button> };
-    let sheet = view(&brief, html! { <Skeleton rows=6 /> }, |brief| {
-        html! { if let Some(src) = brief.contact_sheet.clone() { <img ref={node.clone()} class="plan-sheet" {src} alt={t.chat_photos()} /> } }
-    });
-    html! {
-        <Dialog open=true title={t.chat_photos()} wide=true reading=true onclose={props.onclose.clone()} {footer}>
-            <div class="stack"><p class="hint">{ t.chat_photos_hint() }</p>{ sheet }</div>
-        </Dialog>
     }
 }

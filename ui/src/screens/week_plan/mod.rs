@@ -5,6 +5,7 @@ mod answer;
 mod calendar;
 mod card;
 mod chat;
+mod contact_sheet;
 mod empty;
 mod entry;
 mod lessons;

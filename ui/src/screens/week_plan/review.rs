@@ -36,6 +36,7 @@ use crate::route::Route;
 use crate::screens::assistant::failure;
 use crate::screens::calendar::{EditorPanel, use_panel};
 use crate::screens::compose::write_in;
+use crate::screens::looks::{RedrawQuestion, SuggestedName};
 use crate::screens::questions::Questions;
 use crate::state::keys::Cmd;
 use crate::state::month::moved;
@@ -393,7 +394,7 @@ pub fn Review(props: &Props) -> Html {
                     if let Some(error) = error { { failure(error, texts) } }
                     if let Some((done, week)) = result { { outcome(done, week, &open, texts) } }
                     if let Some(done) = imported { { remarks(done, &toaster) } }
-                    if may_edit { { add.notice } }
+                    if may_edit { <SuggestedName {persona} /><RedrawQuestion {persona} />{ add.notice } }
                     if has_chat {
                         <Chat {request} {brief} piece={piece.as_ref().map(|done| AttrValue::from(done.title.clone()))} answer={answer.clone()} {is_local_only} has_model={has_model == Some(true)} onweek={weeks.setter().to_callback()}
                             onchoosing={show_chat.reform(|()| true)} {onmodel} onclose={show_chat.reform(|()| false)} />

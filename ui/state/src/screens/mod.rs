@@ -25,6 +25,7 @@ pub mod insights_files;
 pub mod instagram_grid;
 pub mod library;
 pub mod listening;
+pub mod looks;
 pub mod machine;
 pub mod networks;
 pub mod personas;

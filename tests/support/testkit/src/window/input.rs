@@ -144,6 +144,20 @@ impl Input {
         xdotool(&["mouseup", "1"]);
     }
 
+    /// Presses the mouse in the middle of an element, moves it by so many pixels, and lets go.
+    ///
+    /// # Panics
+    /// This isn't the real window.
+    pub fn pull(&self, window: &Window, element: &Element<'_>, right: i32, down: i32) {
+        self.point_at(window, element);
+        xdotool(&["mousedown", "1", "mousemove_relative", "--", &right.to_string(), &down.to_string(), "mouseup", "1"]);
+    }
+
+    /// Turns the wheel up by one step where the mouse is.
+    pub fn wheel_up(&self) {
+        xdotool(&["click", "4"]);
+    }
+
     /// Moves the mouse to the middle of an element.
     ///
     /// # Panics

@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use contract::image_cards::{CardRendered, CarouselProblem, FindCards, FoundCard, RenderCard, SplitIntoSlides};
 use contract::library::{DeleteMedia, EditMedia, GetMedia};
+use contract::looks::RenderDesign;
 use contract::{ApiError, BadInput};
 use domain::id::{AccountId, MediaId};
 use domain::image_cards::{Source, Spot, persona_for, sizes_for};
@@ -69,7 +70,8 @@ async fn make_carousel(subject: &Subject, texts: &'static Texts, toaster: &Toast
     let split = call(SplitIntoSlides { parts, url, limits }).await?;
     toaster.say(texts.cards.making_carousel());
     let (persona, sizes) = (persona_for(&draft, accounts), sizes_for(&draft, accounts, split.slides.len()));
-    let rendered = call(RenderCard { slides: split.slides, persona, sizes, ..RenderCard::default() }).await?;
+    let card = RenderCard { slides: split.slides, persona, sizes, ..RenderCard::default() };
+    let rendered = call(RenderDesign { card, ..RenderDesign::default() }).await?;
     show_warnings(&rendered, texts, toaster);
     if split.shortened {
         toaster.point_out(texts.cards.shortened());
@@ -207,6 +209,7 @@ pub fn CardButton(ButtonProps { slot }: &ButtonProps) -> Html {
     };
     let card = cards.iter().find_map(|card| Some((card.clone(), card.slide_of(file.id)?)));
     let (editing, (part, index)) = (card.is_some(), (slot.part, slot.index));
+    let stored = card.as_ref().map(|(found, _)| found.card.id);
     let onclick = {
         let (subject, card, photo) = (subject.clone(), card.clone(), file.id);
         // a card's alt text ends with its photo's description in the library
@@ -258,7 +261,7 @@ pub fn CardButton(ButtonProps { slot }: &ButtonProps) -> Html {
         <>
             <IconButton {class} icon={Icon::Card} label={texts.compose.of_image(label, index + 1)} {onclick} />
             if let Some(Opened { start, draft, .. }) = (*opened).clone() {
-                <CardDialog {start} {editing} {draft} accounts={subject.accounts.clone()} {ondone} onclose={set_opened.reform(|()| None)} />
+                <CardDialog {start} {stored} {draft} accounts={subject.accounts.clone()} {ondone} onclose={set_opened.reform(|()| None)} />
             }
         </>
     }

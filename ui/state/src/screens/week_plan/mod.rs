@@ -7,6 +7,7 @@ use crate::i18n::WeekPlanTexts;
 use crate::keys::Shortcut;
 use crate::screen::{Entry, Place};
 use crate::screens::Route;
+use crate::screens::looks::{ANOTHER_DESIGN, CHANGE_PHOTO};
 
 pub const PLAN_WEEK: Shortcut = Shortcut::new(Route::Ideas, "p", |t| t.assistant.plan_week());
 
@@ -34,6 +35,8 @@ pub const ENTRY: Entry = Entry::page(Place::Behind(Route::Calendar), |t| t.week_
         EDIT,
         REWRITE,
         ANOTHER,
+        ANOTHER_DESIGN,
+        CHANGE_PHOTO,
         DISCARD,
         CHAT,
         PIECE,

@@ -1,0 +1,53 @@
+title = Estilo
+pick = Escolha um estilo
+hint = Seus cartões vão variar, mas todos mantêm este estilo.
+suggested = Sugerido
+poster = Cartaz
+editorial = Editorial
+soft = Suave
+classic = Clássico
+clean = Limpo
+another-design = Outro design
+design-changed = Design alterado.
+change-photo = Trocar foto
+photo-changed = Foto trocada.
+photo-removed = Foto removida.
+choose-photo = Escolher uma foto
+no-photos = Ainda não há fotos na biblioteca. Escolha um arquivo para adicionar uma.
+move-photo = Arraste a foto para movê-la ou use as setas.
+zoom = Zoom
+reset = Redefinir
+use-look = Usar o estilo da marca
+redraw-question =
+    { $count ->
+        [one] Redesenhar { $count } cartão?
+       *[other] Redesenhar { $count } cartões?
+    }
+redraw-why = Posts não publicados ainda mostram estilo, cor, logo, fonte ou nome anterior.
+redraw-will-need-sign-off =
+    { $count ->
+        [one] { $count } post só será publicado depois de confirmado ou aprovado de novo.
+       *[other] { $count } posts só serão publicados depois de confirmados ou aprovados de novo.
+    }
+redraw-will-skip =
+    { $count ->
+        [one] { $count } post fica de fora, porque um cliente o rejeitou ou a publicação já começou.
+       *[other] { $count } posts ficam de fora, porque um cliente os rejeitou ou a publicação já começou.
+    }
+redraw = Redesenhar
+not-now = Agora não
+redrawing = Redesenhando os cartões…
+redrawn =
+    { $count ->
+        [one] { $count } cartão redesenhado.
+       *[other] { $count } cartões redesenhados.
+    }
+redraw-skipped =
+    { $count ->
+        [one] { $count } post ficou de fora.
+       *[other] { $count } posts ficaram de fora.
+    }
+name-differs = Seu negócio se chama “{ $suggested }”? Seus cartões dizem “{ $current }”.
+use-name = Usar este nome
+keep-name = Manter o nome atual
+renamed = Renomeado para “{ $name }”.
