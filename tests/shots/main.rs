@@ -8,6 +8,7 @@
 mod details;
 mod language;
 mod manual;
+mod roastery;
 mod team;
 
 use std::fs;

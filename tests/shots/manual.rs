@@ -8,7 +8,7 @@ use testkit::model::ScriptedModel;
 use testkit::sites::Site;
 use testkit::window::key;
 
-use crate::{READY, SIZES, Shots, click, connect, insights, save};
+use crate::{READY, SIZES, Shots, click, connect, insights, roastery, save};
 
 const WORDY_POST: &str = "We are really happy to finally be able to tell you all that our home brewing class is back on \
     Saturday at 10 am. Tickets cost just £25, and you will also get to take home a bag of fresh coffee.";
@@ -17,7 +17,7 @@ const RECORDED: (&str, &str) = (
     "SmolLM2-1.7B-Instruct",
     "Our home brewing class is back on Saturday at 10 am. Tickets cost £25, and you will take home a bag of fresh coffee.",
 );
-/// Claude's unedited answer to the brief for `Site::bakery`. Its class is on 16 January 2027, so a later picture needs a new one.
+/// Claude's unedited answer to the brief for the roastery.
 const WEEK: &str = include_str!("week-answer.txt");
 const PATIENCE: Duration = Duration::from_secs(400);
 
@@ -26,7 +26,7 @@ impl Shots {
         let (window, [(width, height), _]) = (&self.window, SIZES);
         window.see("Welcome to Sendoff");
         window.resize(width, height);
-        self.first_steps();
+        self.first_steps(&roastery::site()?);
         window.show("#/", READY);
         window.command("Open the sample workspace");
         window.see_within("nothing here is real", PATIENCE);
@@ -34,14 +34,15 @@ impl Shots {
         self.writing()
     }
 
-    fn first_steps(&self) {
-        let (window, site) = (&self.window, Site::bakery());
+    fn first_steps(&self, site: &Site) {
+        let window = &self.window;
         window.call("change_settings", &json!({ "settings": { "private_servers": [site.exception()] } }));
         window.wear("light");
         self.take("welcome");
         window.find("//*[@id='welcome-url']").write(&site.url());
         window.press(&[key::ENTER]);
         window.see_within("Here’s what Sendoff found", PATIENCE);
+        window.find("//*[@id='looks'][count(.//img) = 5][.//*[@class='tag']]");
         self.take("website");
 
         let made = window.call("renew_recovery_key", &json!({}));
@@ -58,21 +59,21 @@ impl Shots {
         window.find("//*[@id='backup-folder']");
         self.take("backups");
         window.discard();
-        self.week(&site);
+        self.week(site);
     }
 
     fn week(&self, site: &Site) {
         let (window, [(width, height), _]) = (&self.window, SIZES);
         for network in ["instagram", "linkedin", "x"] {
             let account =
-                json!({ "network": network, "handle": "harbourbakery", "url": "", "premium": false, "account": null });
+                json!({ "network": network, "handle": "kestrellane", "url": "", "premium": false, "account": null });
             window.call("add_by_hand", &account);
         }
         let mut proposed = window.call("propose_persona", &json!({ "url": site.url() }));
         // the posts link to these
         let facts = proposed.pointer_mut("/proposal/facts").and_then(Value::as_array_mut).into_iter().flatten();
         for url in facts.filter_map(|fact| fact.get_mut("url")) {
-            *url = json!(url.as_str().unwrap_or_default().replace(&site.url(), "https://harbourbakery.example/"));
+            *url = json!(url.as_str().unwrap_or_default().replace(&site.url(), "https://kestrellane.example/"));
         }
         window.call("accept_persona", &json!({ "proposal": proposed.get("proposal") }));
         // without its code and slots, it is for this workspace and this week
