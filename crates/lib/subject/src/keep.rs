@@ -26,9 +26,9 @@ const THING_MARGIN: f32 = 0.02;
 
 /// The foot of what is kept has at most this share of the interest, and of the photo's height.
 const FOOT_INTEREST: f32 = 0.18;
-const FOOT_HEIGHT: f32 = 0.2;
+const FOOT_HEIGHT: f32 = 0.16;
 
-/// It still has every head.
+/// Only people have a foot to spare, and they keep their heads. A thing that loses its base looks cut off.
 pub(crate) fn without_foot(keep: Region, interest: &Interest, faces: &[Face]) -> Region {
     let chins = faces.iter().filter(|face| face.score > KEPT_ALONE).map(|face| face.head().bottom);
     let bottom = chins.fold(interest.down(1.0 - FOOT_INTEREST).max(keep.bottom - FOOT_HEIGHT), f32::max);

@@ -72,7 +72,8 @@ impl Subject {
         };
         let is_cut_out = is_graphic || (is_on_plain_ground && !has_people);
         let has_words = cues.lettering.mean() > CAPTION_LETTERING;
-        let core = if is_cut_out || has_words { keep } else { keep::without_foot(keep, &interest, &faces) };
+        let core =
+            if is_cut_out || has_words || !has_people { keep } else { keep::without_foot(keep, &interest, &faces) };
         Self { ratio, keep, core, interest, has_people, is_cut_out }
     }
 
@@ -81,7 +82,7 @@ impl Subject {
         self.keep
     }
 
-    /// As [`keep`](Self::keep) without its lowest part, such as legs or a table. A panel of words may lie there.
+    /// As [`keep`](Self::keep) without people's legs. A panel of words may lie there.
     pub fn core(&self) -> Region {
         self.core
     }

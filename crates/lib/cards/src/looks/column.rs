@@ -133,12 +133,16 @@ impl Column<'_> {
         if let Some(step) = words.step.filter(|_| !matches!(emblem, Some(Emblem::Step(_)))) {
             above.append(gap, self.single(&format!("{step:02}"), Pen::new(Role::Stress, size * 1.8, tone.stress)));
         }
-        self.field(&mut rest, &mut above, Pen::new(Role::Label, small, tone.ink).of("label"), gap);
-        if !matches!(emblem, Some(Emblem::Figure(_))) {
+        let mut below = Block::default();
+        let label = Pen::new(Role::Label, small, tone.ink).of("label");
+        if matches!(emblem, Some(Emblem::Figure(_))) {
+            // the headline goes on with the figure's sentence
+            self.field(&mut rest, &mut below, label, gap);
+        } else {
+            self.field(&mut rest, &mut above, label, gap);
             self.amount(&mut rest, &mut above, big.of("figure"), gap);
         }
 
-        let mut below = Block::default();
         if let Some(old_price) = words.field("old_price").first() {
             let pen = Pen::new(Role::Body, text_size, tone.ink).of("old_price");
             below.append(gap, self.struck(&mut rest, old_price, pen));

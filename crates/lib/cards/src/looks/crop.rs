@@ -13,6 +13,8 @@ const INTEREST_MIN: f32 = 0.66;
 const EDGE_SLACK: f32 = 0.075;
 /// A little zoom can move the subject clear of a panel.
 const ZOOMS: [f32; 3] = [1.0, 1.08, 1.16];
+/// A frame is for photos whose subject is in doubt, so it crops little.
+const FRAMED_ZOOM_MAX: f32 = 1.1;
 /// The positions that are compared, along each side.
 const POSITIONS: u8 = 6;
 
@@ -51,6 +53,10 @@ impl<'a> Source<'a> {
     pub fn without_foot(self) -> Self {
         let bottom = self.keep.bottom.min(self.subject.core().bottom);
         Self { keep: Region { bottom, ..self.keep }, ..self }
+    }
+
+    pub fn has_people(&self) -> bool {
+        self.subject.has_people()
     }
 
     pub fn is_upright(&self) -> bool {
@@ -125,7 +131,7 @@ impl<'a> Source<'a> {
     /// The largest frame within the area that keeps the subject, and where the whole photo lies.
     pub fn framed(&self, area: Area, scale_max: f32) -> (Area, Area) {
         let whole = (area.width / self.width).min(area.height / self.height).min(scale_max);
-        let largest = self.filling(area).min(scale_max);
+        let largest = self.filling(area).min(scale_max).min(whole * FRAMED_ZOOM_MAX);
         let frame_at =
             |scale: f32| around(centre(area), area.width.min(self.width * scale), area.height.min(self.height * scale));
         let cropped = (0..POSITIONS).find_map(|step| {

@@ -23,6 +23,10 @@ const INSET_MARGIN: f32 = 80.0;
 const TALL_RATIO: f32 = 1.15;
 /// On an upright card, the share of its height that a column beside the photo may fill.
 const NARROW_COLUMN_MAX: f32 = 0.42;
+/// The share of a story's top margin that the app's header covers for certain.
+const HEADER_SHARE: f32 = 0.4;
+/// A story fills the screen, and has room for a larger headline.
+const STORY_SCALE: f32 = 1.2;
 const STEP: f32 = 24.0;
 
 /// Where the words are.
@@ -140,7 +144,8 @@ impl<'a> Planner<'a, '_, '_> {
     /// The height of a panel of this width, with the headline at a share of its usual size.
     fn need(&mut self, layout: Layout, side: Side, width: f32, share: f32) -> Option<f32> {
         let padding = self.sheet.style.padding(layout);
-        let size = self.sheet.style.headlines().size_by_photo * share;
+        let size =
+            self.sheet.style.headlines().size_by_photo * share * if self.sheet.is_story() { STORY_SCALE } else { 1.0 };
         Some(self.sheet.need(width - 2.0 * sides(padding, side), size)? + padding.near + padding.far)
     }
 
@@ -153,6 +158,9 @@ impl<'a> Planner<'a, '_, '_> {
     }
 
     fn plan(&self, layout: Layout, side: Side, [panel, frame, clear]: [Area; 3], scale_max: f32) -> Option<Plan<'a>> {
+        // a story's header would lie on a face
+        let top = if self.source.has_people() { clear.y.max(self.sheet.safe.y * HEADER_SHARE) } else { clear.y };
+        let clear = between(clear.x, top, clear.right(), clear.bottom());
         let image = if self.is_bound_to_subject { self.source.holding(frame, clear, scale_max)? } else { frame };
         Some(Plan { source: self.source, layout, side, panel, frame, clear, image })
     }

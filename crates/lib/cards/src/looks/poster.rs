@@ -59,7 +59,11 @@ impl Style for Poster {
         // a deep colour carries cream words, and would no longer be the brand's if it were made bright enough for black ones
         let is_deep = main.lightness < 0.6;
         let chroma = (main.chroma * 1.15).max(0.11);
-        let bright = legible(oklch(main.lightness.clamp(0.64, 0.88), chroma, main.hue), black, 5.6);
+        let bright = legible(
+            oklch(main.lightness.clamp(0.64, 0.88), chroma, main.hue),
+            black,
+            if main.is_red() { 5.6 } else { 7.5 },
+        );
         let deep = legible(oklch(main.lightness.max(0.4), chroma, main.hue), paper, 5.2);
         let sun = oklch(0.87, 0.16, 90.0);
         let art = [bright, paper, black];
