@@ -66,6 +66,7 @@ answer-no-room =
         [one] { $count } Beitrag wurde nicht hinzugefügt, weil kein Platz frei ist. Fügen Sie einer Warteschlange Zeiten hinzu und fügen Sie die Antwort erneut ein.
        *[other] { $count } Beiträge wurden nicht hinzugefügt, weil kein Platz frei ist. Fügen Sie einer Warteschlange Zeiten hinzu und fügen Sie die Antwort erneut ein.
     }
+answer-photo-unused = Ein Foto, das für „{ $title }“ gewählt wurde, ließ sich nicht verwenden. Prüfen Sie das Bild des Beitrags.
 reason-piece = Ein Punkt aus einem längeren Beitrag.
 piece-from = Aus „{ $title }“
 piece-one-source = Geben Sie einen Link, einen Text, eine Datei oder ein Video an.

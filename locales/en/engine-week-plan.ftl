@@ -89,6 +89,8 @@ answer-no-room =
         [one] { $count } post wasn’t added, because there’s no free slot. Add times to a queue, and paste the answer again.
        *[other] { $count } posts weren’t added, because there’s no free slot. Add times to a queue, and paste the answer again.
     }
+# $title (String)
+answer-photo-unused = A photo that was chosen for “{ $title }” couldn’t be used. Check the post’s picture.
 reason-piece = It’s one point of a longer piece.
 # $title (String)
 piece-from = From “{ $title }”

@@ -66,6 +66,7 @@ answer-no-room =
         [one] { $count } publication n’a pas été ajoutée, faute de créneau libre. Ajoutez des horaires à une file d’attente et recollez la réponse.
        *[other] { $count } publications n’ont pas été ajoutées, faute de créneau libre. Ajoutez des horaires à une file d’attente et recollez la réponse.
     }
+answer-photo-unused = Une photo choisie pour « { $title } » n’a pas pu être utilisée. Vérifiez l’image de la publication.
 reason-piece = C’est un point d’un contenu plus long.
 piece-from = Extrait de « { $title } »
 piece-one-source = Indiquez un lien, un texte, un fichier ou une vidéo.

@@ -21,14 +21,16 @@ pub fn measure() {
     row("  by a writer with ten times the text, times as long", large[1] / usual[1], "<= 10");
 }
 
-/// Two photos, four cards and a carousel of five slides.
+/// Six cards and a carousel of five slides, each with a photo.
 fn answer(brief: &Value, quotation: &str) -> Value {
+    let photos = brief["photos"].as_array().unwrap();
+    let photo = |at: usize| &photos[at % photos.len()][0];
     let post = |(at, slot): (usize, &Value)| {
-        let mut post = json!({ "slot": slot["local"], "text": format!("{quotation} {}", "☕".repeat(at)), "support": [quotation] });
-        match at {
-            0 | 1 => post["photo"] = brief["photos"][at][0].clone(),
-            2 => post["slides"] = json!(["Ask", "Choose", "Order", "Enjoy"]),
-            _ => post["card"] = json!({ "headline": "Come in. ".repeat(at), "text": "We look forward to it." }),
+        let mut post = json!({ "slot": slot["local"], "text": format!("{quotation} {}", "☕".repeat(at)), "support": [quotation],
+            "photo": photo(at), "card": { "headline": "Come in. ".repeat(at % 3 + 1), "text": "We look forward to it." } });
+        if at == 2 {
+            let slide = |(at, step)| json!({ "headline": step, "text": "It takes a moment.", "photo": photo(at) });
+            post["slides"] = (7..).zip(["Ask", "Choose", "Order", "Enjoy"]).map(slide).collect();
         }
         post
     };

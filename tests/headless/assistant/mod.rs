@@ -21,6 +21,7 @@ mod text_models;
 mod voice;
 mod website;
 mod week_brief;
+mod week_pictures;
 pub mod week_plan;
 
 use std::sync::Arc;

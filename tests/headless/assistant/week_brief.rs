@@ -169,13 +169,13 @@ fn a_post_keeps_every_sentence_its_photo_and_its_link_and_moves_if_its_slot_is_t
         "edit_media",
         json!({ "media": photo, "text": { "name": "tart.png", "alt": "A quince tart", "folder": "", "tags": [] } }),
     );
-    let banner = ada::import(&scene.laptop, "top.png", &picture::png(900, 320, 2)).unwrap()["id"].take();
+    let banner = ada::import(&scene.laptop, "top.png", &picture::png(1200, 320, 2)).unwrap()["id"].take();
     scene.ask(
         "edit_media",
         json!({ "media": banner, "text": { "name": "top.png", "alt": "Our shop", "folder": "", "tags": [] } }),
     );
     let brief = scene.ask("get_week_brief", json!({ "from": next_week(), "contact_sheet": true }));
-    assert_eq!(list(&brief["photos"]).len(), 1, "a banner isn't offered");
+    assert_eq!(list(&brief["photos"]).len(), 1, "a thin strip isn't offered");
     assert!(brief["contact_sheet"].as_str().unwrap().starts_with("data:image/jpeg") && brief["photos"][0][1] == photo);
     let mut plan = answer(&brief);
     paste(&scene.laptop, &persona, &json!([plan["posts"][0]]).to_string());

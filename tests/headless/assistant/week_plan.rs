@@ -95,14 +95,16 @@ fn without_a_model_a_week_has_topics_and_pictures_survives_a_restart_and_is_sche
     for draft in &week {
         assert_eq!(json!([draft["persona"], draft["topic"]["origin"], draft["model"]]), json!([persona, "Menu", null]));
         assert!(draft["topic"]["reason"].as_str().unwrap().starts_with("No post") && draft["text"] != "", "{draft}");
-        let is_card = scene.ask("find_cards", json!({ "media": [draft["image"]["media"]] })) != json!([]);
-        assert_eq!(is_card, title(draft) != "Quince tart", "{draft}");
+        let card = scene.ask("find_cards", json!({ "media": [draft["image"]["media"]] }))[0]["card"].take();
+        assert_eq!(card["text"]["slides"][0]["photo"] == photo, title(draft) == "Quince tart", "{draft}");
+        assert!(card.is_object(), "{draft}");
         assert_eq!(stored(&scene.laptop, draft)["status"], "draft");
     }
-    assert!(week.iter().any(|draft| draft["image"]["alt"] == "A quince tart on a plate"), "{week:?}");
+    let shows_tart = |draft: &Value| draft["image"]["alt"].as_str().unwrap().ends_with("A quince tart on a plate");
+    assert!(week.iter().any(shows_tart), "{week:?}");
 
     let done = schedule(&scene.laptop, &week);
-    assert_eq!((list(&done["scheduled"]).len(), &done["left"]), (3, &json!([])), "Instagram takes the cropped photo");
+    assert_eq!((list(&done["scheduled"]).len(), &done["left"]), (3, &json!([])), "{done}");
     assert!(week.iter().all(|draft| stored(&scene.laptop, draft)["schedule"]["at"] == draft["at"]));
     assert_eq!(list(&schedule(&scene.laptop, &week)["scheduled"]).len(), 3, "a repeated request has the same reply");
 
@@ -289,7 +291,7 @@ fn retention_removes_a_discarded_draft_with_what_was_kept_beside_it() {
 }
 
 /// Sets up a persona from a site, for three networks that need three sizes of card.
-fn from_site(scene: &Scene, site: &Site) {
+pub fn from_site(scene: &Scene, site: &Site) {
     scene.ask("change_settings", json!({ "settings": { "private_servers": [site.exception()] } }));
     for network in ["instagram", "linkedin", "x"] {
         ada::add_manual(&scene.laptop, network, "shop");

@@ -51,5 +51,7 @@ pub(super) fn all() -> Vec<(&'static str, Value)> {
         ("schedule_planned_drafts", json!({ "drafts": [{ "post": NOBODY, "seen": "0".repeat(64) }] })),
         ("list_plan_lessons", json!({ "persona": NOBODY })),
         ("forget_plan_lessons", json!({ "persona": NOBODY, "lesson": "emoji" })),
+        ("get_suggested_name", json!({ "persona": NOBODY })),
+        ("answer_suggested_name", json!({ "persona": NOBODY, "accept": false })),
     ]
 }

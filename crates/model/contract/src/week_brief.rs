@@ -75,6 +75,9 @@ pub struct WeekImported {
     pub notes: Vec<String>,
     /// A message for the same writer that asks for the missing posts and for corrections. Import its answer too.
     pub follow_up: Option<String>,
+    /// What `get_suggested_name` now replies, if this answer gave that name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub suggested_name: Option<String>,
     /// To take it all back, pass each to `undo`, in this order.
     pub undo: Vec<u64>,
 }

@@ -7,6 +7,7 @@ mod taken;
 mod watch;
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 use assistant::week_plan::shortened;
 use contract::ApiError;
@@ -39,6 +40,17 @@ async fn files_of(call: &Call, group: &PhotoGroup) -> Result<Vec<Media>, ApiErro
     let mut files = call.engine.store.media(&ids).await.map_err(storage)?;
     files.retain(|file| !file.deleted);
     Ok(files)
+}
+
+/// The photos of the call's persona that are set aside: blurred, like a better one, or by the user.
+#[boxed::boxed]
+pub(crate) async fn set_aside(call: &Call) -> Result<BTreeSet<MediaId>, ApiError> {
+    let mut aside = BTreeSet::new();
+    for Typed { id, text: group, .. } in call.documents::<PhotoGroup>().await? {
+        let view = groups::view(id, &group, &files_of(call, &group).await?);
+        aside.extend(view.into_iter().flat_map(|view| view.aside).map(|(photo, _)| photo));
+    }
+    Ok(aside)
 }
 
 /// A group that a command changes.

@@ -133,6 +133,7 @@ async fn import(call: &Call, arguments: PlanArguments) -> Result<WeekReply, ApiE
         "doubtful": imported.doubtful,
         "notes": imported.notes,
         "follow_up": imported.follow_up,
+        "suggested_name": imported.suggested_name,
     });
     Ok(WeekReply { content, jpeg: None })
 }

@@ -8,14 +8,20 @@ use serde_json::{Map, Value};
 use super::brief::HEADING;
 use super::formats;
 use super::json::{Reader, key};
+use super::looks::Remarks;
 use super::repeats::USED;
 use crate::links::{is_hashtag, split_tail};
+use crate::week_plan::shortened;
 use crate::words::visible;
 
 /// Four a day, as a week's slots.
 const POSTS_MAX: usize = 28;
 /// Characters of all of a post's texts. No network's post is that long, with its slides and quotations.
 const POST_MAX: usize = 20_000;
+/// Characters of a card's headline.
+const HEADLINE_MAX: usize = 60;
+/// No library that a writer is shown has more photos.
+const LISTED_MAX: usize = 500;
 /// What chats put after a sentence when they answer from an attached file, as its start and its last character. The brief's own
 /// mark may be copied with a quotation.
 const CITATIONS: [(&str, char); 6] = [
@@ -37,6 +43,7 @@ pub struct Plan {
     pub posts: Vec<Post>,
     /// The answer stops early, or one of its posts can't be read.
     pub is_incomplete: bool,
+    pub(super) remarks: Remarks,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -61,6 +68,16 @@ pub struct Post {
     /// A headline and a text each.
     pub slides: Vec<(String, String)>,
     pub poll: Vec<String>,
+    /// The words of the card's headline to stress. May be empty.
+    pub(super) stress: String,
+    /// Names of icons for a card without a photo. May be empty.
+    pub(super) icon: String,
+    /// The photo of each of `slides`.
+    pub(super) slide_photos: Vec<Option<u32>>,
+    /// As `icon`, by a slide's headline.
+    pub(super) slide_icons: Fields,
+    /// The writer gave a `card` without words, rather than leaving it out.
+    declines_card: bool,
 }
 
 /// Why an answer gives no post.
@@ -99,6 +116,10 @@ impl Plan {
                     "plan" => plan.code = Some(value().collect()),
                     "writer" => plan.writer = value().collect(),
                     "posts" => is_open = true,
+                    "business" | "general" | "poor" => {
+                        reader.rest = rest;
+                        plan.remark(name, reader.value(0, false).as_ref());
+                    }
                     // outside a whole post
                     "slot" => is_damaged |= value().next().is_none_or(|first| first.is_ascii_digit()),
                     _ => {}
@@ -108,6 +129,7 @@ impl Plan {
             reader.rest = here.get(here.ceil_char_boundary(1)..).unwrap_or_default();
         }
         plan.is_incomplete = is_open || is_damaged;
+        plan.add_headlines();
         match plan.posts.len() {
             0 if is_damaged => Err(Unreadable::CutOff),
             0 if text.contains(HEADING.trim_start_matches("# ")) => Err(Unreadable::IsBrief),
@@ -115,6 +137,29 @@ impl Plan {
             0 => Err(Unreadable::NoPlan),
             1..=POSTS_MAX => Ok(plan),
             _ => Err(Unreadable::TooLarge),
+        }
+    }
+
+    fn remark(&mut self, name: &str, value: Option<&Value>) {
+        match name {
+            "business" => self.remarks.business = plain(value).split_whitespace().collect::<Vec<_>>().join(" "),
+            "general" => self.remarks.general = numbers(value),
+            _ => self.remarks.poor = numbers(value).unwrap_or_default(),
+        }
+    }
+
+    /// A photo without card words gets its post's title as a headline, unless the writer wants it bare.
+    fn add_headlines(&mut self) {
+        // the brief of version 0.5.0 asked for no remarks, and took a missing card as the wish for a bare photo
+        if self.remarks == Remarks::default() {
+            return;
+        }
+        for post in &mut self.posts {
+            let suits_words = post.photo.is_some_and(|photo| !self.remarks.poor.contains(&photo));
+            let is_short = (1..=HEADLINE_MAX).contains(&post.title.chars().count());
+            if suits_words && is_short && !post.declines_card && !post.has_card_words() {
+                post.card.insert("headline".to_owned(), post.title.clone());
+            }
         }
     }
 
@@ -195,6 +240,19 @@ fn number(value: Option<&Value>) -> Option<u32> {
     plain(value).split(|letter: char| !letter.is_ascii_digit()).find(|digits| !digits.is_empty())?.parse().ok()
 }
 
+/// Those of a list, or of a text that stands for one. `None` for mere words, such as the brief's example.
+fn numbers(value: Option<&Value>) -> Option<Vec<u32>> {
+    let text = value?.to_string();
+    let digits = text.split(|letter: char| !letter.is_ascii_digit());
+    let numbers: Vec<u32> = digits.filter_map(|digits| digits.parse().ok()).take(LISTED_MAX).collect();
+    (!numbers.is_empty() || !text.contains(char::is_alphabetic)).then_some(numbers)
+}
+
+/// With commas between them, also if they came as a list.
+fn icons(names: &str) -> String {
+    shortened(&names.replace('\n', ", "), HEADLINE_MAX)
+}
+
 fn slide(value: &Value) -> (String, String) {
     match value {
         Value::Object(fields) => (plain(fields.get("headline").or(fields.get("title"))), plain(fields.get("text"))),
@@ -229,11 +287,22 @@ fn post(fields: &Map<String, Value>) -> Option<Post> {
     for tags in lines(fields.get("hashtags")) {
         tags.split(['#', ',']).for_each(|tag| add_tag(format!("#{}", tag.replace(' ', ""))));
     }
-    let card = match fields.get("card") {
+    let mut card: Fields = match fields.get("card") {
         Some(Value::Object(card)) => card.iter().map(|(id, text)| (id.clone(), plain(Some(text)))).collect(),
-        other => vec![("headline".to_owned(), plain(other))],
+        other => Fields::from([("headline".to_owned(), plain(other))]),
     };
-    let slides = fields.get("slides").and_then(Value::as_array).into_iter().flatten().map(slide);
+    // these may stand in the card or beside it, and are none of its words
+    let stress = card.remove("stress").unwrap_or_else(|| text("stress"));
+    let icon = card.remove("icon").unwrap_or_else(|| text("icon"));
+    let photo_in_card = card.remove("photo").map(Value::String);
+    card.retain(|_, text| text.contains(char::is_alphanumeric));
+    let points = fields.get("slides").and_then(Value::as_array).into_iter().flatten();
+    let icon_of = |point: &Value| Some((slide(point).0, icons(&plain(Some(point.get("icon")?)))));
+    let slide_icons = points.clone().filter_map(icon_of).collect();
+    let (slides, slide_photos) = points
+        .map(|point| (slide(point), number(point.get("photo"))))
+        .filter(|((headline, text), _)| [headline, text].iter().any(|one| one.contains(char::is_alphanumeric)))
+        .unzip();
     let post = Post {
         day: slot.get(..10).and_then(|day| day.parse().ok()),
         time: slot.get(11..16).and_then(|time| time.parse().ok()),
@@ -244,13 +313,16 @@ fn post(fields: &Map<String, Value>) -> Option<Post> {
         hashtags,
         source: number(fields.get("source")).and_then(|number| (number as usize).checked_sub(1)),
         support: lines(fields.get("support")),
-        photo: number(fields.get("photo")),
+        photo: number(fields.get("photo")).or_else(|| number(photo_in_card.as_ref())),
         alt: text("alt"),
         shot: text("shot"),
-        card: card.into_iter().filter(|(_, text)| text.contains(char::is_alphanumeric)).collect(),
-        slides: slides
-            .filter(|(headline, text)| [headline, text].iter().any(|one| one.contains(char::is_alphanumeric)))
-            .collect(),
+        declines_card: card.is_empty() && fields.contains_key("card"),
+        card,
+        stress: shortened(&stress, HEADLINE_MAX),
+        icon: icons(&icon),
+        slides,
+        slide_photos,
+        slide_icons,
         poll: lines(fields.get("poll")),
     };
     Some(post).filter(|post| !post.text.is_empty())

@@ -30,7 +30,8 @@ Leave out whatever is over, undated news, placeholder text, forms, legal notices
 name in the post, on its card or in its slides must be in one of these quotations, with the words that say what it belongs to. \
 Software checks this, and holds back a post that fails.
 - Plain text only: no Markdown, links, @mentions or \"link in bio\". The link to the source's page is added for you.
-- Every post needs a picture: a `photo`, a `card` with a few words in the brand's colours, or both. Words on cards have no emoji.
+- Every post has a `card`, which is drawn in the brand's look. Its headline has about 3 to 7 words, makes people stop, and doesn't \
+repeat the post's first line. Add at most one useful fact, such as the price, the hours or the place, and no emoji.
 - Fill every slot. Leave one out only if you would have to invent or repeat something.";
 
 const REPEAT_RULE: &str = "\
@@ -47,18 +48,28 @@ const PIECE_RULE: &str = "\
 the other posts: no teasers, no \"part 2\", and no point twice. Of release notes, say what users gain. A transcript may have misheard \
 words: leave out what is doubtful, and don't give a guest's words as the owner's.";
 
-const PHOTO_RULE: &str = "Use a photo where it fits, each only once. Choose one for a named person or a particular product only if \
-its description or the text beside it shows that it is that one. If a contact sheet is attached, it shows the photos under these \
-numbers: go by what you see. Without it, take an undescribed photo only for a general post about the business. Put no card on a \
-photo that has words of its own.";
+const PHOTO_RULE: &str = "\
+- The attached contact sheet shows these photos under their numbers: go by what you see. If you can't see it, go by the descriptions, \
+and take an undescribed photo only for a general post about the business.
+- Photos lead: prefer topics that a good photo shows, the owner's own first. Give nearly every post a `photo` that fits, and each \
+slide too where one fits. Use none twice, and no poor one: an `icon` is better than a repeated or unrelated photo.
+- The card's headline goes with the photo and adds to it. A portrait's headline introduces its person. For a picture with its own \
+lettering, write `\"card\": null`.
+- Choose a photo for a named person or a particular product only if its description or the text beside it shows that it is that one. \
+A quotation's photo shows what it praises, never a person.";
 
 const FIELDS: &str = "\
-- `card`: `headline` (up to 60 characters) and, if they help, `text` (up to 100, line breaks are kept), `price` (only the amount) for an offer, `date` and \
-`place` for an event, or `items` (a numbered list of up to 5 short lines, so not for hours or prices). A quotation has no photo: its `headline` is the exact words (up to 200 characters) and \
-`author` who said them.
-- `slides`: each has a `headline` (up to 50 characters) and a `text` (up to 180). Some networks show them as a thread.
+- `card`: `headline` (up to 60 characters), `stress` (the word or two of it that matter most) and, only if needed, `text` (up to 80, \
+line breaks are kept), `price` (only the amount) for an offer, `date` and `place` for an event, or `items` (a numbered list of up to 5 \
+short lines, so not for hours or prices). A quotation's `headline` is the exact words (up to 140 characters), and `author` who said them.
+- `icon`: in a card or a slide without a photo, the names of three Phosphor icons that show its subject, best first, as in \"bread, grains, oven\".
+- `slides`: each has a `headline` (up to 50 characters) and a `text` (up to 140) that says more than it. Some networks show them as a thread.
 - `shot`: for a post without a photo, the one photo that the owner could take for it with a phone, in a few words.
 - Leave out the fields that a post doesn't need.";
+
+const PHOTO_LISTS: &str = r#"
+  "general": ["the numbers of all good photos that suit any post: the place, a texture, the work; never a named person or a particular product"],
+  "poor": ["the numbers of photos that are blurred, clipped, overexposed or screenshots, or have lettering"],"#;
 
 fn slot(local: DateTime) -> String {
     local.strftime("%Y-%m-%d %H:%M").to_string()
@@ -179,6 +190,7 @@ impl Week {
             let page = self.sources.iter().position(|one| !photo.page.is_empty() && one.topic.url == photo.page);
             let details = [
                 page.map(|at| format!("on S{}", at + 1)),
+                photo.page.is_empty().then(|| "the owner's own".to_owned()),
                 Some(format!("description: {}", shortened(&photo.alt, 160))).filter(|_| !photo.alt.trim().is_empty()),
                 Some(format!("beside it: {}", shortened(&photo.context, 160))).filter(|_| !photo.context.is_empty()),
             ];
@@ -224,6 +236,8 @@ impl Week {
         let hashtags = if uses_hashtags { "\n      \"hashtags\": [\"up to four\"]," } else { "" };
         let photo = (!self.photos.is_empty())
             .then_some("\n      \"photo\": 1234,\n      \"alt\": \"what the photo shows, only if you can see it\",");
+        let photo_lists = if self.photos.is_empty() { "" } else { PHOTO_LISTS };
+        let slide_photo = if self.photos.is_empty() { "" } else { ", \"photo\": 2345" };
         format!(
             r#"Answer with one JSON object in a code block, in this shape. Copy `plan` as it is.
 
@@ -231,17 +245,18 @@ impl Week {
 {{
   "plan": "{code}",
   "writer": "your model's name",
+  "business": "its name as the material gives it, which may differ from the one above",{photo_lists}
   "posts": [
     {{
       "slot": "YYYY-MM-DD HH:MM",
       "format": "one of the formats",
-      "title": "a few words for the calendar",
+      "title": "a few words that name its topic",
       "source": "S1",
       "support": ["exact words of the source", "more of its words"],
       "text": "The post, in at most {usual} characters and without hashtags.{networks}",{short}{hashtags}{photo}
       "shot": "…",
-      "card": {{ "headline": "…", "text": "…" }},
-      "slides": [{{ "headline": "…", "text": "…" }}],
+      "card": {{ "headline": "…", "stress": "…" }},
+      "slides": [{{ "headline": "…", "text": "…"{slide_photo} }}],
       "poll": ["…", "…"]
     }}
   ]

@@ -56,8 +56,7 @@ impl std::fmt::Debug for Checker<'_> {
 
 impl<'a> Checker<'a> {
     pub fn new(week: &'a Week) -> Self {
-        let style = &week.persona.style;
-        let own = format!("{}\n{}", style.name, style.audience.as_ref().map_or("", |audience| &audience.region));
+        let own = week.own_names();
         let networks = week.accounts.iter().map(|account| account.network.name());
         let description =
             week.sources.first().map(|first| cut(&first.topic.source.text, DESCRIPTION_MAX)).unwrap_or_default();
@@ -91,7 +90,10 @@ impl<'a> Checker<'a> {
         let words = cut(&post.words(), 2 * TEXT_MAX);
         problems.extend(self.differences(&words, &evidence, &names));
         problems.extend(self.misquotations(post, &evidence, &names));
-        problems.extend(self.wrong_photo(post, &words));
+        problems.extend(self.wrong_photo(post.photo, &words));
+        for ((headline, text), photo) in post.slides.iter().zip(&post.slide_photos) {
+            problems.extend(self.wrong_photo(*photo, &cut(&format!("{headline}\n{text}"), TEXT_MAX)));
+        }
         problems.extend(self.form(post, &words, others));
 
         let date = meaning::values(&words, language).into_iter().find(|fact| matches!(fact.value, Value::Date { .. }));
@@ -207,19 +209,11 @@ impl<'a> Checker<'a> {
         wrong.chain(author.map(String::as_str).filter(is_stranger)).map(invented).collect()
     }
 
-    /// A post about one person with the photo of another.
-    fn wrong_photo(&self, post: &Post, words: &str) -> Option<Problem> {
-        let photo = self.week.photos.iter().find(|photo| Some(photo.number) == post.photo)?;
-        let people = |text: &str| -> Vec<String> {
-            let names = meaning::names(text, self.week.language()).into_iter().filter(|name| name.is_person);
-            names
-                .filter_map(|name| text.get(name.span))
-                .filter(|name| !self.own.contains(name))
-                .map(str::to_owned)
-                .collect()
-        };
-        let caption = format!("{}\n{}", photo.context.lines().next().unwrap_or_default(), photo.alt);
-        let (shown, named) = (people(&caption), people(words));
+    /// Words about one person with the photo of another.
+    fn wrong_photo(&self, number: Option<u32>, words: &str) -> Option<Problem> {
+        let photo = self.week.photo(number?)?;
+        let shown = self.week.people(&photo.caption());
+        let named = self.week.people(words);
         let is_same =
             shown.iter().any(|name| words.contains(name)) || named.iter().any(|name| photo.context.contains(name));
         Some(Problem::Changed { from: shown.first()?.clone(), to: named.first()?.clone() }).filter(|_| !is_same)

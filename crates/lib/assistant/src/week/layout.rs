@@ -143,6 +143,10 @@ impl Post {
         self.card.get("headline").unwrap_or(&self.title).lines().next().unwrap_or(first_line)
     }
 
+    pub(super) fn has_card_words(&self) -> bool {
+        !(self.card.is_empty() && self.slides.is_empty() && self.poll.is_empty())
+    }
+
     /// Its card, or its carousel. Empty if the photo is shown as it is. Also returns whether the first slide shows the photo.
     pub fn slides(&self, has_photo: bool) -> (Vec<Slide>, bool) {
         let has = |id: &str| self.card.contains_key(id);

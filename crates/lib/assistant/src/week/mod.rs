@@ -1,7 +1,7 @@
 //! A week that a writer plans and code checks (ADR 189). No model and no I/O.
 //!
 //! [`Week::brief`] is the whole prompt. [`Plan::read`] takes the answer as people paste it, [`Checker::check`] compares each post
-//! with its sources, and [`Week::versions`] and [`Post::slides`] lay it out for each account.
+//! with its sources, [`Week::versions`] lays it out for each account, and [`looks::pictures`] gives it its picture.
 
 mod answer;
 mod brief;
@@ -9,6 +9,7 @@ mod check;
 mod formats;
 mod json;
 mod layout;
+pub mod looks;
 mod material;
 mod names;
 mod repeats;
@@ -80,6 +81,23 @@ impl Week {
     fn language(&self) -> Option<&str> {
         self.persona.language.as_ref().map(|code| code.as_str())
     }
+
+    fn photo(&self, number: u32) -> Option<&Photo> {
+        self.photos.iter().find(|photo| photo.number == number)
+    }
+
+    /// The people whom a text names. The business's own name and region are nobody.
+    fn people(&self, text: &str) -> Vec<String> {
+        let own = self.own_names();
+        let names = meaning::names(text, self.language()).into_iter().filter(|name| name.is_person);
+        names.filter_map(|name| text.get(name.span)).filter(|name| !own.contains(name)).map(str::to_owned).collect()
+    }
+
+    /// The persona's name and region.
+    fn own_names(&self) -> String {
+        let style = &self.persona.style;
+        format!("{}\n{}", style.name, style.audience.as_ref().map_or("", |audience| &audience.region))
+    }
 }
 
 /// A page, a file, a note, an idea, a campaign, an article or a trend.
@@ -125,6 +143,11 @@ impl Photo {
     pub fn new(media: MediaId, alt: String) -> Self {
         let hash = media.to_string().bytes().fold(0_u32, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()));
         Self { media, number: 1_000 + hash % 9_000, alt, context: String::new(), page: String::new() }
+    }
+
+    /// The heading of its box, and its description.
+    fn caption(&self) -> String {
+        format!("{}\n{}", self.context.lines().next().unwrap_or_default(), self.alt)
     }
 }
 

@@ -8,4 +8,5 @@ mod retries;
 mod voice;
 mod week_answers;
 mod week_checks;
+mod week_pictures;
 mod week_plan;

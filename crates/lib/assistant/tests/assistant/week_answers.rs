@@ -1,5 +1,6 @@
 //! A writer's answer as people paste it.
 
+use assistant::week::looks::Remarks;
 use assistant::week::{Plan, Unreadable};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -16,7 +17,9 @@ fn answer() -> String {
             "support": ["one, two", "three"], "photo": 4821, "card": { "headline": "Rye" } })
     };
     let posts: Vec<_> = TEXTS.iter().enumerate().map(post).collect();
-    serde_json::to_string_pretty(&json!({ "plan": "a1b2c3-20300107", "writer": "Scribe 2", "posts": posts })).unwrap()
+    let plan = json!({ "plan": "a1b2c3-20300107", "writer": "Scribe 2", "business": "Joe's Bakery", "general": [1111, "2222"],
+        "poor": "3333 (blurred)", "posts": posts });
+    serde_json::to_string_pretty(&plan).unwrap()
 }
 
 fn texts(plan: &Plan) -> Vec<String> {
@@ -31,6 +34,7 @@ fn an_answer_reads_the_same_however_it_was_copied() {
         (clean.posts[0].source, clean.posts[0].photo, texts(&clean)),
         (Some(1), Some(4821), TEXTS.map(String::from).into())
     );
+    let remarks = Remarks { business: "Joe's Bakery".into(), general: Some(vec![1111, 2222]), poor: vec![3333] };
     let mut opens = false;
     let mut curl = |letter: char| match letter {
         '"' => {
@@ -61,6 +65,7 @@ fn an_answer_reads_the_same_however_it_was_copied() {
     ] {
         let plan = Plan::read(&pasted).unwrap_or_else(|why| panic!("{how}: {why:?}"));
         assert_eq!((texts(&plan), &plan.code, plan.is_incomplete), (texts(&clean), &clean.code, false), "{how}");
+        assert_eq!(Remarks::of(&plan), remarks, "{how}");
         assert_eq!(
             (&plan.posts[2].support, &plan.posts[2].card),
             (&clean.posts[2].support, &clean.posts[2].card),
@@ -78,7 +83,7 @@ fn an_answer_that_is_cut_anywhere_keeps_its_whole_posts_and_no_half_one() {
         match Plan::read(start) {
             Ok(plan) => assert_eq!(
                 (plan.posts.as_slice(), plan.is_incomplete),
-                (&whole[..count], !start.contains("\n  ]")),
+                (&whole[..count], !start.split_once("\"posts\"").unwrap().1.contains("\n  ]")),
                 "{start}"
             ),
             Err(why) => assert_eq!((why, count), (Unreadable::CutOff, 0), "{start}"),
@@ -98,7 +103,7 @@ fn what_is_no_plan_says_why() {
 
 #[test]
 fn hostile_nesting_is_read_in_linear_time() {
-    for piece in ["{a:\"x", "{\"a\":[", "{a:'\" \" ", "\"slot\"", "{\"a\":\"【"] {
+    for piece in ["{a:\"x", "{\"a\":[", "{a:'\" \" ", "\"slot\"", "{\"a\":\"【", "\"general\":\"x", "\"poor\":["] {
         assert!(Plan::read(&piece.repeat(200_000 / piece.len())).is_err());
     }
 }
@@ -114,7 +119,7 @@ proptest! {
     }
 
     #[test]
-    fn a_damaged_answer_is_read_and_checked_without_a_panic(at in 0..900_usize, length in 0..30_usize, junk in "[\\PC\"{}\\[\\],:\\\\]{0,12}") {
+    fn a_damaged_answer_is_read_and_checked_without_a_panic(at in 0..1_000_usize, length in 0..30_usize, junk in "[\\PC\"{}\\[\\],:\\\\]{0,12}") {
         let letters: Vec<char> = answer().chars().collect();
         let damaged: String = letters.iter().copied().take(at).chain(junk.chars()).chain(letters.iter().copied().skip(at + length)).collect();
         let week = week();

@@ -1,7 +1,5 @@
 //! `get_week_brief`: gathers what a writer is told.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use assistant::week::{Photo, Slot, Source, Week};
 use assistant::week_plan::Candidate;
 use contract::ApiError;
@@ -23,14 +21,12 @@ use sha2::{Digest, Sha256};
 
 use super::slots::Place;
 use super::stored::Entry;
-use super::{Planner, REST_S, check_accounts, format_name, persona_of, pictures, slots};
+use super::{Planner, REST_S, check_accounts, format_name, persona_of, photos, slots};
 use crate::ai::model::is_local_only;
 use crate::ai::{bad_request, voice, writer};
 
 /// Two posts a day. A longer answer would be cut off, and planning again fills the rest.
 pub(super) const SLOTS_MAX: usize = 14;
-/// What a contact sheet holds.
-const PHOTOS_MAX: usize = 24;
 /// Of ideas, campaigns, articles, trends and earlier posts.
 const OTHER_SOURCES_MAX: usize = 20;
 /// Fewer decisions about a format show no preference.
@@ -160,10 +156,10 @@ impl Planner {
         week.published = posts.into_iter().filter(|post| post.published).map(|post| post.text).collect();
         week.formats = self.decisions();
 
-        let open = others().filter(|entry| entry.is_open()).map(|entry| &entry.post);
-        let in_use = self.posts.iter().chain(open).flat_map(|post| post.draft.images()).collect();
-        let (all, offered) = self.numbered_photos(in_use).await?;
-        week.photos = all;
+        let in_use = photos::in_use(&self.posts, &self.history, self.around, &Vec::from_iter(places));
+        let usable = photos::usable(&self.call, &self.website, in_use).await?;
+        week.photos = photos::numbered(&usable);
+        let offered = photos::offered(&usable, &week.photos, &crate::photos::set_aside(&self.call).await?);
         Ok(Gathered { week, offered })
     }
 
@@ -206,27 +202,6 @@ impl Planner {
             sources.extend(coming.iter().map(|(day, name)| Source::holiday(name, *day, today)));
         }
         Ok(sources)
-    }
-
-    /// All photos, and those to offer. Of two with one number, the older one keeps it.
-    async fn numbered_photos(&self, in_use: BTreeSet<MediaId>) -> Result<(Vec<Photo>, Vec<Photo>), ApiError> {
-        let files = pictures::photos(&self.call, &self.website, in_use).await?;
-        let mut oldest_first: Vec<_> = files.iter().map(|(file, _)| file).collect();
-        oldest_first.sort_by_key(|file| (file.created_at, file.id));
-        let mut all = BTreeMap::new();
-        for file in oldest_first {
-            let mut photo = Photo::new(file.id, file.alt.clone());
-            if let Some(found) = self.website.photos.iter().find(|found| found.media == file.id) {
-                (photo.page, photo.context) = (found.page.clone(), found.context.clone());
-            }
-            all.entry(photo.number).or_insert(photo);
-        }
-        // a banner would lose its sides, and a writer may not see it
-        let free = files.iter().filter(|(file, is_free)| *is_free && file.width <= 2 * file.height);
-        let offered = free.filter_map(|(file, _)| all.values().find(|photo| photo.media == file.id));
-        let mut offered: Vec<Photo> = offered.take(PHOTOS_MAX).cloned().collect();
-        offered.sort_by_key(|photo| photo.number);
-        Ok((all.into_values().collect(), offered))
     }
 
     fn decisions(&self) -> Vec<(Format, usize, usize)> {

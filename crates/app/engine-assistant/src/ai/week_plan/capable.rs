@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use assistant::prompt::estimate_tokens;
+use assistant::week::looks::Remarks;
 use assistant::week::{Plan, Post, Week, follow_up};
 use assistant::{Message, Role};
 use contract::ApiError;
@@ -13,7 +14,7 @@ use engine_core::engine::Engine;
 
 use super::Planner;
 use super::brief::numbers;
-use super::import::{Placed, check, failures};
+use super::import::{Planned, check, failures};
 use super::slots::Place;
 use crate::ai::State;
 use crate::ai::config::{self, Choice};
@@ -97,7 +98,7 @@ impl Planner {
         model: &Model,
         week: Week,
         places: &[Place],
-    ) -> Result<Option<(Arc<Week>, Vec<Placed>)>, ApiError> {
+    ) -> Result<Option<Planned>, ApiError> {
         if week.sources.is_empty() {
             return Ok(None);
         }
@@ -126,6 +127,7 @@ impl Planner {
             answered => answered?,
         };
         let is_incomplete = plan.as_ref().is_some_and(|plan| plan.is_incomplete);
+        let remarks = plan.as_ref().map(Remarks::of).unwrap_or_default();
         let mut placed = check(&week, assign(places, plan.map(|plan| plan.posts).unwrap_or_default())).await?;
         let failed = failures(&placed);
         if placed.is_empty() || (model.local && 2 * failed.len() > placed.len()) {
@@ -139,7 +141,7 @@ impl Planner {
         let missing: Vec<_> = places.iter().filter(is_missing).map(|place| place.slot.when.local).collect();
         let has_room = context.is_none();
         let Some(request) = follow_up(&week.code, &missing, &failed).filter(|_| has_room) else {
-            return Ok(Some((week, placed)));
+            return Ok(Some(Planned { week, remarks, placed }));
         };
         conversation.messages.push(Message::new(Role::User, request));
         // the first answer stands if the second one fails
@@ -154,6 +156,6 @@ impl Planner {
             posts.extend(second.or(first.map(|(_, post, _)| post)).map(|post| (place.clone(), post)));
         }
         let placed = check(&week, posts).await?;
-        Ok(Some((week, placed)))
+        Ok(Some(Planned { week, remarks, placed }))
     }
 }

@@ -1,26 +1,28 @@
 //! Makes a writer's checked post into a draft: each account's version, and its photo, card or carousel.
 
+use assistant::week::looks::Picture;
 use assistant::week::{Checked, Post, Version, Week};
+use assistant::week_plan::shortened;
 use contract::ApiError;
-use contract::assistant::Problem;
-use contract::image_cards::{CardWarning, RenderCard};
 use contract::week_plan::{PictureKind, Topic};
 use domain::document::planned_draft::Proposal;
 use domain::id::MediaId;
-use domain::image_cards::{Scheme, Style};
 use domain::post::{Content, Draft, Image};
 use domain::text::Rule;
-use engine_core::errors::storage;
 
+use super::import::Placed;
+use super::pictures::{REASON_MAX, Shown};
 use super::slots::Place;
-use super::stored::Entry;
 use super::{Planner, format_name, proposal};
 use crate::ai::writer::Written;
 
-/// Pixels of a photo's longer side below which a card would show it blurred.
-const ON_CARD_MIN: u32 = 700;
-/// Plain cards take turns, so that a week of them doesn't look like one card.
-const SCHEMES: [Scheme; 3] = [Scheme::Brand, Scheme::Tint, Scheme::Light];
+/// A draft that isn't stored yet.
+pub(super) struct Composed {
+    pub draft: Draft,
+    pub proposal: Proposal,
+    /// Tells the user that it lacks a photo which the writer chose.
+    pub note: Option<String>,
+}
 
 /// The content that most accounts share, of those that get the whole text.
 fn base(versions: &[Version]) -> Option<&Version> {
@@ -38,29 +40,30 @@ impl Planner {
     pub(super) async fn compose(
         &self,
         week: &Week,
-        (place, post, checked): (&Place, &Post, Checked),
+        (place, post, checked): &Placed,
+        picture: &Picture,
         writer: &str,
-    ) -> Result<(Draft, Proposal), ApiError> {
+    ) -> Result<Composed, ApiError> {
         let engine = &*self.call.engine;
-        let Checked { mut topic, problems, past, .. } = checked;
+        let Checked { mut topic, problems, past, .. } = checked.clone();
         let format = post.format.map(|format| format_name(engine, format));
         let past = past.map(|day| engine.texts().week_plan.reason_past(&day.to_string()));
         let reasons = [format, Some(topic.reason.as_str()), past.as_deref()].into_iter().flatten();
         topic.reason = reasons.filter(|reason| !reason.is_empty()).collect::<Vec<_>>().join(" · ");
-        let photos = place.entry.as_ref().filter(|_| !week.is_piece).map(Entry::own_photos).unwrap_or_default();
         let written = Written { model: writer.to_owned(), problems, ..Written::default() };
-        self.dress(week, (place, post, topic), photos, written).await
+        self.dress(week, (place, post, topic), place.own_photos(week), picture, written).await
     }
 
-    /// With `photos`, the post shows those and no card. `written` has only the writer's name and the problems so far.
+    /// With `photos`, the post shows those instead of `picture`. `written` has only the writer's name and the problems so far.
     #[boxed::boxed]
     pub(super) async fn dress(
         &self,
         week: &Week,
         (place, post, mut topic): (&Place, &Post, Topic),
         photos: &[Image],
+        picture: &Picture,
         mut written: Written,
-    ) -> Result<(Draft, Proposal), ApiError> {
+    ) -> Result<Composed, ApiError> {
         let mut draft = self.empty_draft(&topic, &place.slot.accounts).await?;
         self.label(&mut draft, post.format);
         let mut versions = week.versions(post, &topic.source.link);
@@ -73,75 +76,36 @@ impl Planner {
         for (target, version) in draft.targets.iter_mut().zip(&versions) {
             target.variant = Some(version.content.clone()).filter(|content| *content != draft.base);
         }
-        let mut picture = None;
+        let mut shown = Shown::default();
         for Image { media, alt } in photos {
             if self.show_photo(&mut draft, Some(*media), alt, &topic.source.title).await? {
-                picture = Some(PictureKind::Photo);
+                shown.kind = Some(PictureKind::Photo);
+                shown.photos.push(*media);
             }
         }
-        if picture.is_none() && shared.is_none_or(|shared| shared.pictures > 0) {
-            let photo = week.photos.iter().find(|photo| Some(photo.number) == post.photo).map(|photo| photo.media);
-            picture = self.illustrate(&mut draft, post, &topic, photo, &mut written.problems).await?;
-            if photo.is_none() && picture != Some(PictureKind::Photo) && post.poll.is_empty() {
-                self.suggest_photo(&mut topic, post.format, &post.shot);
-            }
+        let takes_picture = shown.kind.is_none() && shared.is_none_or(|shared| shared.pictures > 0);
+        if takes_picture {
+            // the writer's title doesn't describe the photo
+            shown = self.illustrate(&mut draft, picture, "").await;
+        }
+        written.problems.extend(shown.problem);
+        let is_shown = |photo: &Option<MediaId>| photo.is_some_and(|photo| shown.photos.contains(&photo));
+        let note = (!picture.chosen.iter().all(is_shown))
+            .then(|| self.call.engine.texts().week_plan.answer_photo_unused(&topic.source.title));
+        if let Some(note) = &note {
+            // a connected model's plan has no other place for it
+            topic.reason = shortened(&format!("{note} {}", topic.reason), REASON_MAX);
+        }
+        if takes_picture && shown.photos.is_empty() && post.poll.is_empty() {
+            self.suggest_photo(&mut topic, post.format, &post.shot);
         }
         keep_pictures(&mut draft, &versions, shared);
         if !written.model.is_empty() {
             draft.note_model(&written.model);
         }
         written.text = draft.base.words();
-        let proposal = proposal(&draft, topic, written, picture);
-        Ok((draft, proposal))
-    }
-
-    /// A card that can't be drawn whole is a problem, because a person has to look at it.
-    async fn illustrate(
-        &self,
-        draft: &mut Draft,
-        post: &Post,
-        topic: &Topic,
-        photo: Option<MediaId>,
-        problems: &mut Vec<Problem>,
-    ) -> Result<Option<PictureKind>, ApiError> {
-        let photo = self.idea_photo(topic).await?.or(photo);
-        let file = self.call.engine.store.media(&Vec::from_iter(photo)).await.map_err(storage)?.pop();
-        let is_sharp = file.as_ref().is_some_and(|file| file.width.max(file.height) >= ON_CARD_MIN);
-        let (mut slides, mut shows_photo) = post.slides(file.is_some());
-        if slides.is_empty() || (shows_photo && !is_sharp && slides.len() == 1) {
-            // the writer's title is for the calendar, and doesn't describe the photo
-            match self.show_photo(draft, photo, &post.alt, "").await {
-                Ok(true) => return Ok(Some(PictureKind::Photo)),
-                Ok(false) => {}
-                Err(error) => tracing::warn!(code = ?error.code, "a photo could not be added to a planned draft"),
-            }
-        }
-        if slides.is_empty() || (shows_photo && !is_sharp) {
-            (slides, shows_photo) = post.slides(false);
-        }
-        if let Some(first) = slides.first_mut().filter(|_| shows_photo) {
-            first.photo = photo;
-        }
-        let is_statement = slides.first().is_some_and(|first| first.template == "statement");
-        let scheme =
-            post.day.and_then(|day| SCHEMES.get(usize::from(day.day_of_year().unsigned_abs()) % SCHEMES.len()));
-        let style = Some(Style { scheme: scheme.copied().filter(|_| is_statement), ..Style::default() });
-        match engine_cards::add_card(&self.call, draft, RenderCard { slides, style, ..RenderCard::default() }).await {
-            Ok(card) => {
-                let problem = |warning: &CardWarning| match warning {
-                    CardWarning::TextCut { .. } => Some(Problem::CutOff),
-                    CardWarning::MissingGlyphs { .. } => Some(Problem::Garbled),
-                    CardWarning::MissingFont { .. } | CardWarning::MissingLogo => None,
-                };
-                problems.extend(card.warnings.iter().find_map(problem));
-                Ok(Some(PictureKind::Card))
-            }
-            Err(error) => {
-                tracing::warn!(code = ?error.code, "a planned draft got no card");
-                problems.push(Problem::Garbled);
-                Ok(None)
-            }
-        }
+        let proposal = proposal(&draft, topic, written, shown.kind);
+        Ok(Composed { draft, proposal, note })
     }
 }
 

@@ -97,15 +97,16 @@ impl Drafting<'_> {
         let week = planner.week(&places, candidates).await?.for_writer();
         let job = State::of(engine).jobs.begin(None)?;
         let model = model.insert(self.open_model(&job).await?);
-        let Some((week, placed)) = self.cancellation.run(planner.ask_for_plan(model, week, &places)).await? else {
+        let Some(planned) = self.cancellation.run(planner.ask_for_plan(model, week, &places)).await? else {
             return Ok(false);
         };
         let (run, mut stored) = (Run::of(engine, self.persona), WeekImported::default());
-        let is_filled =
-            |place: &Place| place.entry.is_some() || placed.iter().any(|(one, ..)| one.slot.at == place.slot.at);
+        let is_filled = |place: &Place| {
+            place.entry.is_some() || planned.placed.iter().any(|(one, ..)| one.slot.at == place.slot.at)
+        };
         result.shortfall = (!places.iter().all(is_filled)).then_some(Shortfall::NoTopics);
         let _choosing = run.choosing.lock().await;
-        planner.store(&week, placed, &model.name, None, &mut stored).await?;
+        planner.store(planned, &model.name, None, &mut stored).await?;
         result.written = u32::try_from(stored.added.len()).unwrap_or(u32::MAX);
         stored.added.retain(|post| planner.history.iter().all(|entry| entry.post.id != *post));
         result.added = stored.added;
@@ -131,6 +132,7 @@ impl Drafting<'_> {
         for (slot, topic) in slots.into_iter().zip(topics) {
             queue.extend(topic.map(|topic| Pending { photo: planner.take_photo(&topic), slot, topic }));
         }
+        planner.times.extend(queue.iter().map(|pending| pending.slot.when.local));
         // drawing cards takes most of the time, and two can be drawn at once
         let queue = Mutex::new(queue);
         let (one, other) = tokio::join!(self.add(&planner, &writer, &queue), self.add(&planner, &writer, &queue));
@@ -152,7 +154,8 @@ impl Drafting<'_> {
             let Some(Pending { slot, topic, photo }) = queue.lock().await.pop_front() else { break };
             let post = stored::next_id(engine, self.persona, slot.at).await?;
             let written = writer.plain(&topic);
-            let drafted = planner.draft(topic, written, photo, &slot.accounts).await?;
+            let variation = planner.times.variation(slot.when.local);
+            let drafted = planner.draft(topic, written, photo, variation, &slot.accounts).await?;
             if stored::add(engine, post, slot.when, drafted).await?.is_some() {
                 added.push((slot.at, post));
                 self.progress.report(|_| ());

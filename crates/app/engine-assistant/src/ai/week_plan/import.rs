@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use assistant::week::looks::Remarks;
 use assistant::week::{Checked, Checker, Plan, Post, Unreadable, Week, follow_up};
 use assistant::week_plan::shortened;
 use contract::ApiError;
@@ -15,15 +16,16 @@ use domain::post::Draft;
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
-use futures::{FutureExt as _, StreamExt as _};
+use futures::future::join_all;
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 
 use super::brief::code_of;
+use super::compose::Composed;
 use super::runs::Run;
 use super::slots::Place;
 use super::stored::{self, Entry};
-use super::{DAY_S, Planner, check_accounts, persona_of, slots};
+use super::{DAY_S, Planner, check_accounts, name, persona_of, slots};
 use crate::ai::bad_request;
 
 /// For a writer that doesn't say what it is called.
@@ -33,6 +35,14 @@ const REACH_DAYS: i64 = 15;
 
 /// A post with its slot and what the checks found.
 pub(super) type Placed = (Place, Post, Checked);
+
+/// A writer's plan after the checks.
+pub(super) struct Planned {
+    pub week: Arc<Week>,
+    pub remarks: Remarks,
+    /// In the order of their times.
+    pub placed: Vec<Placed>,
+}
 
 #[handler]
 async fn import_week_plan(call: &Call, command: ImportWeekPlan) -> Result<WeekImported, ApiError> {
@@ -98,6 +108,7 @@ pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&st
     };
     free.retain(|place| first.is_none_or(|first| place.slot.day() >= first) || eve != Some(planner.first_day()));
     let mut result = WeekImported::default();
+    let remarks = Remarks::of(&plan);
     let posts = planner.assign(plan.posts, &mut free, &mut result);
     // the drafts that stay must not be repeated, but those of the rules give way sooner or later
     let by_rules = free.iter().filter(|place| planner.is_vacant(place) && place.entry.is_some());
@@ -112,7 +123,8 @@ pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&st
 
     let failed = failures(&placed);
     let writer = [model.trim(), plan.writer.trim(), UNKNOWN_WRITER].into_iter().find(|name| !name.is_empty());
-    planner.store(&week, placed, &shortened(writer.unwrap_or_default(), Draft::MODEL_MAX), label, &mut result).await?;
+    let planned = Planned { week: Arc::clone(&week), remarks, placed };
+    planner.store(planned, &shortened(writer.unwrap_or_default(), Draft::MODEL_MAX), label, &mut result).await?;
     let is_missing = |place: &&Place| {
         let is_in_week = first.is_some_and(|first| place.slot.day() < first.saturating_add(7.days()));
         plan.is_incomplete
@@ -234,12 +246,12 @@ impl Planner {
     #[boxed::boxed]
     pub(super) async fn store(
         &self,
-        week: &Week,
-        mut placed: Vec<Placed>,
+        planned: Planned,
         writer: &str,
         label: Option<&str>,
         result: &mut WeekImported,
     ) -> Result<(), ApiError> {
+        let Planned { week, remarks, mut placed } = planned;
         let engine = &*self.call.engine;
         let now = stored::since(engine, self.call.persona(), plus(engine.now(), -DAY_S)).await?;
         // an idea has one post
@@ -260,13 +272,12 @@ impl Planner {
                 && now.iter().any(|entry| entry.is_open() && entry.time.at == place.slot.at && shares(entry))
         };
         placed.retain(|(place, ..)| !is_taken(place));
-        let composing = placed
-            .iter()
-            .map(|(place, post, checked)| self.compose(week, (place, post, checked.clone()), writer).boxed());
-        // drawing cards takes most of the time, and two can be drawn at once
-        let drafts: Vec<_> = futures::stream::iter(Vec::from_iter(composing)).buffered(2).collect().await;
+        let pictures = self.pictures_by_writer(&week, &remarks, &placed).await?;
+        // drawing takes most of the time, and the host limits how many pictures are drawn at once
+        let composing = placed.iter().zip(&pictures).map(|(post, picture)| self.compose(&week, post, picture, writer));
+        let drafts = join_all(Vec::from_iter(composing)).await;
         for ((place, ..), composed) in placed.iter().zip(drafts) {
-            let (mut draft, proposal) = composed?;
+            let Composed { mut draft, proposal, note } = composed?;
             draft.labels.extend(label.map(str::to_owned));
             let is_doubtful = !proposal.problems.is_empty();
             let is_same = |entry: &&Entry| {
@@ -295,7 +306,8 @@ impl Planner {
                 },
             };
             result.doubtful.extend(is_doubtful.then_some(post));
+            result.notes.extend(note);
         }
-        Ok(())
+        name::suggest(&self.call, &week, &remarks, result).await
     }
 }

@@ -9,7 +9,9 @@ mod compose;
 mod fill;
 mod import;
 mod lessons;
+mod name;
 mod own;
+mod photos;
 mod pictures;
 mod piece;
 mod replace;
@@ -19,7 +21,7 @@ mod slots;
 pub(crate) mod sources;
 mod stored;
 
-use assistant::week_plan::{format_of, preferences};
+use assistant::week_plan::{Photos, format_of, preferences};
 use contract::ApiError;
 use contract::week_plan::{Lesson, Topic, TopicKind};
 use domain::account::Account;
@@ -45,8 +47,7 @@ use jiff::civil::Date;
 
 pub use self::import::import_plan;
 pub use self::own::{OwnDrafts, OwnWords, draft_own_words};
-use self::pictures::Library;
-use self::stored::Entry;
+use self::stored::{Entry, Times};
 use super::model::Model;
 use super::writer::{Writer, Written};
 use super::{State, bad_request};
@@ -74,7 +75,9 @@ pub(super) struct Planner {
     /// The scheduled and published posts around that time.
     posts: Vec<Post>,
     lessons: Vec<Lesson>,
-    library: Library,
+    /// The photos that the rules may still choose.
+    library: Photos,
+    times: Times,
     /// The one long piece that it plans from.
     piece: Option<Typed<Fact>>,
 }
@@ -106,7 +109,9 @@ impl Planner {
         blank.audience = audiences.first().map(|audience| audience.id);
         let audiences: Vec<Audience> = audiences.into_iter().map(|audience| audience.text).collect();
         let (mut website, mut history) = (Website::default(), Vec::new());
+        let mut times = Times::default();
         if let Some(id) = persona {
+            times = Times::read(engine, id).await?;
             website = engine.document::<Website>(Website::id_of(id)).await?.map(|one| one.text).unwrap_or_default();
             history = stored::since(engine, persona, plus(engine.now(), -HISTORY_S)).await?;
         }
@@ -114,9 +119,8 @@ impl Planner {
         let learned = lessons::learned(&call, &history, &language).await?.0;
         let lessons = learned.into_iter().map(|one| one.lesson).collect();
         let posts = posts_around(&call, around).await?;
-        let open = history.iter().filter(|entry| entry.is_open() && entry.time.at >= plus(around, -REST_S));
-        let in_use = posts.iter().chain(open.map(|entry| &entry.post)).flat_map(|post| post.draft.images()).collect();
-        let library = Library::read(&call, &website, in_use, &language).await?;
+        let usable = photos::usable(&call, &website, photos::in_use(&posts, &history, around, &[])).await?;
+        let library = photos::for_rules(&usable, &language).await?;
         Ok(Self {
             call,
             around,
@@ -129,6 +133,7 @@ impl Planner {
             posts,
             lessons,
             library,
+            times,
             piece: None,
         })
     }
@@ -148,6 +153,7 @@ impl Planner {
         mut topic: Topic,
         mut written: Written,
         photo: Option<MediaId>,
+        variation: u16,
         only: &[AccountId],
     ) -> Result<(Draft, Proposal), ApiError> {
         if written.text.trim().is_empty() {
@@ -157,11 +163,13 @@ impl Planner {
         let format = format_of(&topic, &self.language);
         self.label(&mut draft, format);
         self.set_text(&mut draft, &written);
-        let picture = self.add_picture(&mut draft, &topic, photo, &written.headline).await;
-        if picture != Some(PictureKind::Photo) {
+        let mut picture = self.picture_by_rules(&draft, &topic, photo, &written.headline).await?;
+        picture.design.variation = variation;
+        let shown = self.illustrate(&mut draft, &picture, &topic.source.title).await;
+        if shown.photos.is_empty() {
             self.suggest_photo(&mut topic, format, "");
         }
-        let proposal = proposal(&draft, topic, written, picture);
+        let proposal = proposal(&draft, topic, written, shown.kind);
         Ok((draft, proposal))
     }
 
@@ -261,7 +269,9 @@ pub async fn draft_about(
         return Ok(None);
     }
     let photo = planner.take_photo(&topic);
-    Ok(Some(planner.draft(topic, written, photo, &[]).await?.0))
+    // it has no slot
+    let variation = local.date().day_of_year().unsigned_abs();
+    Ok(Some(planner.draft(topic, written, photo, variation, &[]).await?.0))
 }
 
 /// The persona that was named, or that the call is for, or the only one.

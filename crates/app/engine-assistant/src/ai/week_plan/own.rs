@@ -1,10 +1,11 @@
 //! Drafts in the owner's own words: an answer, a line about photos, or a passage of a long piece. They need no model.
 
+use assistant::week::looks::Picture;
 use assistant::week::{Post, Week};
 use assistant::week_plan::{card, shortened};
 use contract::ApiError;
 use contract::assistant::Source;
-use contract::week_plan::{Topic, TopicKind};
+use contract::week_plan::{PictureKind, Topic, TopicKind};
 use domain::Reject;
 use domain::document::planned_draft::Format;
 use domain::id::{MediaId, PersonaId, PostId};
@@ -46,7 +47,7 @@ pub struct OwnWords {
     pub reason: String,
     /// By default, the home page.
     pub link: String,
-    /// The best first. Without any, it gets a photo of its subject from the library, or a card.
+    /// The best first. Without any, it gets a card, with a photo of its subject if the library has one.
     pub photos: Vec<MediaId>,
     pub format: Option<Format>,
     /// It goes out on this day or shortly before it. By default, it gets the next free slot.
@@ -93,7 +94,9 @@ pub async fn draft_own_words(call: &Call, persona: PersonaId, all: Vec<OwnWords>
         let slot = at.map(|at| free.remove(at)).or_else(|| planner.extra_slot(day.unwrap_or(today), &taken));
         let place = Place { slot: slot.ok_or(Reject::NotFound)?, entry: None };
         taken.push(place.slot.at);
-        let (post, undo) = planner.put_own(own, &place, &week, &writer).await?;
+        let fitting = if own.photos.is_empty() { planner.take_photo(&own.topic()) } else { None };
+        let (post, undo) = planner.put_own(own, fitting, &place, &week, &writer).await?;
+        planner.times.extend([place.slot.when.local]);
         planner.history.extend(stored::find(engine, post).await?);
         result.posts.push(post);
         result.undo.splice(0..0, undo);
@@ -111,7 +114,7 @@ pub(super) async fn give_accounts(call: &Call, persona: PersonaId) -> Result<(),
     if waiting.is_empty() {
         return Ok(());
     }
-    let mut planner = Planner::new(call, Some(persona), &[], engine.now()).await?;
+    let planner = Planner::new(call, Some(persona), &[], engine.now()).await?;
     if planner.accounts.is_empty() {
         return Ok(());
     }
@@ -132,7 +135,9 @@ pub(super) async fn give_accounts(call: &Call, persona: PersonaId) -> Result<(),
             model: entry.proposal.model.clone(),
             ..OwnWords::default()
         };
-        planner.put_own(own, &entry.into(), &week, &writer).await?;
+        let cards = engine_cards::cards_shown_by(engine, &entry.post.draft.images()).await?;
+        let on_card = cards.first().and_then(|found| found.card.text.slides.first()?.photo);
+        planner.put_own(own, on_card, &entry.into(), &week, &writer).await?;
     }
     Ok(())
 }
@@ -204,10 +209,12 @@ impl Planner {
         Ok(None)
     }
 
+    /// Without photos of its own, it gets a card with the one that is `fitting`.
     #[boxed::boxed]
     async fn put_own(
-        &mut self,
+        &self,
         own: OwnWords,
+        fitting: Option<MediaId>,
         place: &Place,
         week: &Week,
         writer: &Writer,
@@ -216,13 +223,16 @@ impl Planner {
         (post.text, post.short, post.title) = (own.text.trim().to_owned(), own.short, topic.source.title.clone());
         (post.format, post.day) = (own.format, Some(place.slot.day()));
         post.card = self.own_card(&topic, writer);
-        let photos = if own.photos.is_empty() { Vec::from_iter(self.take_photo(&topic)) } else { own.photos };
+        let (slides, _) = post.slides(false);
+        let mut picture = Picture::of_card(slides.into_iter().next().unwrap_or_default(), fitting);
+        picture.bare = fitting.filter(|_| self.avoids(PictureKind::Card));
+        picture.design.variation = self.times.variation(place.slot.when.local);
         let photos: Vec<Image> =
-            photos.into_iter().take(PHOTOS_MAX).map(|media| Image { media, alt: String::new() }).collect();
+            own.photos.into_iter().take(PHOTOS_MAX).map(|media| Image { media, alt: String::new() }).collect();
         let versions = week.versions(&post, &topic.source.link);
         let problems = versions.into_iter().flat_map(|version| version.problems).collect();
         let written = Written { model: own.model, problems, ..Written::default() };
-        let drafted = self.dress(week, (place, &post, topic), &photos, written).await?;
-        self.put(place, drafted).await
+        let composed = self.dress(week, (place, &post, topic), &photos, &picture, written).await?;
+        self.put(place, (composed.draft, composed.proposal)).await
     }
 }

@@ -1,107 +1,69 @@
-//! Gives a draft a photo from the library, or else a card.
+//! Gives a draft its picture: a card in the persona's look, with a photo if there is one.
 
-use std::collections::BTreeSet;
-
-use assistant::week_plan::{Photo, Photos, card, shortened};
+use assistant::week::Week;
+use assistant::week::looks::{Picture, Remarks, Spare, Wanted, pictures};
+use assistant::week_plan::{card, shortened};
 use contract::ApiError;
-use contract::image_cards::RenderCard;
-use contract::library::FitImage;
+use contract::assistant::Problem;
+use contract::image_cards::{CardRendered, CardWarning, RenderCard};
+use contract::looks::{FitPhoto, RenderDesign};
 use contract::week_plan::{Lesson, PictureKind, Topic};
 use domain::account::Account;
-use domain::document::brand::Brand;
 use domain::document::idea_photo::IdeaPhoto;
-use domain::document::persona_brand::PersonaBrand;
 use domain::document::planned_draft::Format;
-use domain::document::website::Website;
 use domain::id::MediaId;
-use domain::media::{Media, MediaType};
-use domain::post::{Content, Draft, Image};
-use domain::text::{Rule, fit};
-use engine_core::blocking::blocking;
-use engine_core::dispatch::Call;
+use domain::image_cards::Slide;
+use domain::post::{Content, Draft, Image, Part};
+use domain::text::{NetworkRules, Rule, fit};
 use engine_core::errors::storage;
-use engine_media::library::notes::{described, described_only_by};
+use engine_media::library::notes::described_only_by;
 
-use super::Planner;
+use super::import::Placed;
+use super::slots::Place;
+use super::{Planner, photos};
 
-/// The newest are looked at.
-const PHOTOS_MAX: usize = 500;
-/// A smaller picture is an icon.
-const SIDE_MIN: u32 = 300;
 /// Characters of a photo's suggestion, and of the reason before it.
 const SHOT_MAX: usize = 160;
-const REASON_MAX: usize = 700;
+pub(super) const REASON_MAX: usize = 700;
 
-#[derive(Debug)]
-pub(super) struct Library(Photos);
+/// What a draft has got.
+#[derive(Debug, Default)]
+pub(super) struct Shown {
+    pub kind: Option<PictureKind>,
+    /// Bare, or on its card.
+    pub photos: Vec<MediaId>,
+    /// Its card couldn't be drawn whole, so a person has to look at it.
+    pub problem: Option<Problem>,
+}
 
-impl Library {
-    /// Those of the persona's [`photos`] that are free.
-    #[boxed::boxed]
-    pub(super) async fn read(
-        call: &Call,
-        website: &Website,
-        in_use: BTreeSet<MediaId>,
-        language: &str,
-    ) -> Result<Self, ApiError> {
-        let mut files = photos(call, website, in_use).await?;
-        files.retain(|(_, is_free)| *is_free);
-        let files = files.into_iter().map(|(file, _)| file);
-        let photo = |file: Media| {
-            let name = file.name.rsplit_once('.').map_or(file.name.as_str(), |(name, _)| name).replace(['-', '_'], " ");
-            let found = website.photos.iter().find(|photo| photo.media == file.id);
-            let context = found.map(|photo| photo.context.clone()).unwrap_or_default();
-            Photo { media: file.id, description: format!("{}\n{name}\n{}", file.alt, file.tags.join(", ")), context }
+impl Shown {
+    fn of_card(card: &CardRendered) -> Self {
+        let problem = |warning: &CardWarning| match warning {
+            CardWarning::TextCut { .. } => Some(Problem::CutOff),
+            CardWarning::MissingGlyphs { .. } => Some(Problem::Garbled),
+            CardWarning::MissingFont { .. } | CardWarning::MissingLogo => None,
         };
-        let (photos, language) = (Vec::from_iter(files.map(photo)), language.to_owned());
-        let mut photos = blocking(move || Photos::new(&photos, &language)).await?;
-        website.photos.iter().for_each(|photo| photos.set_page(photo.media, &photo.page));
-        Ok(Self(photos))
+        Self {
+            kind: Some(PictureKind::Card),
+            photos: card.card.text.slides.iter().filter_map(|slide| slide.photo).collect(),
+            problem: card.warnings.iter().find_map(problem),
+        }
     }
 }
 
-/// The persona's photos that have alt text or came from its website, the least used first. Each comes with whether it is free:
-/// neither it, a copy nor a card that shows it is `in_use`.
-#[boxed::boxed]
-pub(super) async fn photos(
-    call: &Call,
-    website: &Website,
-    mut in_use: BTreeSet<MediaId>,
-) -> Result<Vec<(Media, bool)>, ApiError> {
-    let engine = &*call.engine;
-    let files = engine.store.library().await.map_err(storage)?;
-    let mut files = described(engine, call.persona(), files).await?;
-    let copied = files.iter().filter(|file| in_use.contains(&file.id)).filter_map(|file| file.made_from);
-    let mut originals: Vec<MediaId> = copied.map(|made| made.media).collect();
-    let shown = engine.cards_with(&Vec::from_iter(in_use.iter().copied())).await?;
-    originals.extend(shown.iter().flat_map(|card| &card.text.slides).filter_map(|slide| slide.photo));
-    in_use.extend(originals);
-    let mut logos: Vec<_> = engine.documents::<PersonaBrand>().await?.iter().map(|brand| brand.text.logo).collect();
-    logos.extend(engine.documents::<Brand>().await?.iter().map(|brand| brand.text.logo));
-    let is_known = |file: &Media| !file.alt.trim().is_empty() || website.photos.iter().any(|one| one.media == file.id);
-    files.retain(|file| {
-        call.shows(None, &file.owners) && is_photo(file) && is_known(file) && !logos.contains(&Some(file.id))
-    });
-    files.truncate(4 * PHOTOS_MAX);
-    let cards = engine.cards_with(&Vec::from_iter(files.iter().map(|file| file.id))).await?;
-    let drawn: BTreeSet<MediaId> = cards.iter().flat_map(|one| &one.text.pictures).map(|one| one.media).collect();
-    files.retain(|file| !drawn.contains(&file.id));
-    files.truncate(PHOTOS_MAX);
-    let uses = engine.store.media_uses().await.map_err(storage)?;
-    files.sort_by_key(|file| uses.get(&file.id).copied());
-    Ok(files.into_iter().map(|file| (file.id, file)).map(|(id, file)| (file, !in_use.contains(&id))).collect())
+/// The part that has the pictures, in the base and in each account's version.
+fn first_parts(draft: &mut Draft) -> impl Iterator<Item = &mut Part> {
+    let variants = draft.targets.iter_mut().filter_map(|target| target.variant.as_mut());
+    variants.chain([&mut draft.base]).filter_map(|content| content.parts.first_mut())
 }
 
-fn is_photo(file: &Media) -> bool {
-    matches!(file.kind, MediaType::Jpeg | MediaType::Png | MediaType::Webp)
-        && file.frames <= 1
-        && file.width.min(file.height) >= SIDE_MIN
-        && file.made_from.is_none()
-        && file.owners.privacy.is_none()
+/// Characters of alt text that all of these accept.
+fn alt_room(rules: &[NetworkRules<'_>]) -> usize {
+    rules.iter().map(|rules| rules.limit(Rule::AltTextLength) as usize).fold(Content::ALT_MAX, usize::min)
 }
 
 impl Planner {
-    fn avoids(&self, kind: PictureKind) -> bool {
+    pub(super) fn avoids(&self, kind: PictureKind) -> bool {
         self.lessons.contains(&Lesson::AvoidPicture { kind })
     }
 
@@ -128,7 +90,7 @@ impl Planner {
     /// A topic with a photo makes a better post.
     pub(super) fn photo_bonus(&self, topic: &Topic) -> i32 {
         match (self.avoids(PictureKind::Photo), self.avoids(PictureKind::Card)) {
-            (false, _) if self.library.0.best(&topic.source).is_none() => 0,
+            (false, _) if self.library.best(&topic.source).is_none() => 0,
             (false, false) => 10,
             (false, true) => 25,
             (true, _) => 0,
@@ -137,49 +99,124 @@ impl Planner {
 
     /// The library's photo for this topic, which no later topic gets.
     pub(super) fn take_photo(&mut self, topic: &Topic) -> Option<MediaId> {
-        let photos = &self.library.0;
+        let photos = &self.library;
         let photo = photos
             .best(&topic.source)
             .or_else(|| photos.general(topic))
             .filter(|_| !self.avoids(PictureKind::Photo))?;
-        self.library.0.remove(photo);
+        self.library.remove(photo);
         Some(photo)
     }
 
-    /// A picture that can't be made costs the post its picture, not the week its plan.
+    /// The picture of a draft that the rules made. An idea's own photo stays bare, and comes before the one that is `fitting`.
     #[boxed::boxed]
-    pub(super) async fn add_picture(
+    pub(super) async fn picture_by_rules(
         &self,
-        draft: &mut Draft,
+        draft: &Draft,
         topic: &Topic,
-        photo: Option<MediaId>,
+        fitting: Option<MediaId>,
         headline: &str,
-    ) -> Option<PictureKind> {
-        match Box::pin(self.add_photo(draft, topic, photo)).await {
-            Ok(true) => return Some(PictureKind::Photo),
+    ) -> Result<Picture, ApiError> {
+        let own = self.idea_photo(topic).await?;
+        let headline = if headline.trim().is_empty() { topic.source.title.as_str() } else { headline };
+        let mut picture = Picture::of_card(card(topic, headline, &self.language), own.or(fitting));
+        picture.bare = own;
+        if self.avoids(PictureKind::Card) {
+            picture.bare = own.or(fitting);
+            let needs_one =
+                |account: &Account| account.rules().placed(&draft.base.options).row(Rule::ImagesNeeded).is_some();
+            if !self.accounts.iter().any(needs_one) {
+                picture.slides.clear();
+            }
+        }
+        Ok(picture)
+    }
+
+    /// The picture of each of a writer's posts.
+    #[boxed::boxed]
+    pub(super) async fn pictures_by_writer(
+        &self,
+        week: &Week,
+        remarks: &Remarks,
+        placed: &[Placed],
+    ) -> Result<Vec<Picture>, ApiError> {
+        let places: Vec<&Place> = placed.iter().map(|(place, ..)| place).collect();
+        let in_use = photos::in_use(&self.posts, &self.history, self.around, &places);
+        let mut free = photos::usable(&self.call, &self.website, in_use).await?;
+        free.retain(|one| one.is_free && !self.avoids(PictureKind::Photo));
+        // their order must not depend on an earlier import of the same answer
+        free.sort_by_key(|one| one.file.id);
+        let by_rule = photos::for_rules(&free, &self.language).await?;
+        let spare = Spare { media: free.iter().map(|one| one.file.id).collect(), by_rule };
+
+        let mut wanted = Vec::new();
+        for (place, post, checked) in placed {
+            let handed_in = place.own_photos(week).first().map(|image| image.media);
+            let own_photo = handed_in.or(self.idea_photo(&checked.topic).await?);
+            wanted.push(Wanted { post, topic: &checked.topic, own_photo });
+        }
+        let mut times = self.times.clone();
+        times.extend(places.iter().map(|place| place.slot.when.local));
+        let mut pictures = pictures(week, remarks, spare, &wanted);
+        for (picture, place) in pictures.iter_mut().zip(places) {
+            picture.design.variation = times.variation(place.slot.when.local);
+        }
+        Ok(pictures)
+    }
+
+    /// Adds the picture to the draft. What can't be made costs the post its photo or its card, not the week its plan.
+    /// A bare photo that nothing else describes gets `title` as its alt text.
+    #[boxed::boxed]
+    pub(super) async fn illustrate(&self, draft: &mut Draft, picture: &Picture, title: &str) -> Shown {
+        match self.show_photo(draft, picture.bare, &picture.alt, title).await {
+            Ok(true) => {
+                return Shown { kind: Some(PictureKind::Photo), photos: Vec::from_iter(picture.bare), problem: None };
+            }
             Ok(false) => {}
             Err(error) => tracing::warn!(code = ?error.code, "a photo could not be added to a planned draft"),
         }
-        let needs_one =
-            |account: &Account| account.rules().placed(&draft.base.options).row(Rule::ImagesNeeded).is_some();
-        if self.avoids(PictureKind::Card) && !self.accounts.iter().any(needs_one) {
-            return None;
+        if picture.slides.is_empty() {
+            return Shown::default();
         }
-        let headline = if headline.trim().is_empty() { topic.source.title.as_str() } else { headline };
-        let request = RenderCard { slides: vec![card(topic, headline, &self.language)], ..RenderCard::default() };
-        let drawn = engine_cards::add_card(&self.call, draft, request).await;
-        drawn.inspect_err(|error| tracing::warn!(code = ?error.code, "a planned draft got no card")).ok()?;
-        Some(PictureKind::Card)
+        let mut drawn = self.add_card(draft, picture).await;
+        if drawn.is_err() && picture.slides.iter().any(|slide| slide.photo.is_some()) {
+            let slides = picture.slides.iter().map(|slide| Slide { photo: None, ..slide.clone() }).collect();
+            drawn = self.add_card(draft, &Picture { slides, alt: String::new(), ..picture.clone() }).await;
+        }
+        drawn.map(|card| Shown::of_card(&card)).unwrap_or_else(|error| {
+            tracing::warn!(code = ?error.code, "a planned draft got no card");
+            Shown { problem: Some(Problem::Garbled), ..Shown::default() }
+        })
     }
 
-    pub(super) async fn idea_photo(&self, topic: &Topic) -> Result<Option<MediaId>, ApiError> {
+    #[boxed::boxed]
+    async fn add_card(&self, draft: &mut Draft, picture: &Picture) -> Result<CardRendered, ApiError> {
+        let designs = picture.designs();
+        let card = RenderCard { slides: picture.slides.clone(), ..RenderCard::default() };
+        let drawn =
+            engine_cards::add_designed_card(&self.call, draft, RenderDesign { card, look: None, designs }).await?;
+
+        // a card's alt text has the library's description of its photo, so the writer's is only for a photo without one
+        let photo = picture.slides.first().and_then(|slide| slide.photo).filter(|_| !picture.alt.is_empty());
+        let file = self.call.engine.store.media(photo.as_slice()).await.map_err(storage)?.pop();
+        if file.is_some_and(|file| file.alt.trim().is_empty()) {
+            let room = alt_room(&self.rules_for(draft));
+            for image in first_parts(draft).filter_map(|part| part.images.first_mut()) {
+                image.alt = shortened(&format!("{} – {}", image.alt, picture.alt), room);
+            }
+        }
+        Ok(drawn)
+    }
+
+    /// Those of the accounts that the draft goes to.
+    fn rules_for(&self, draft: &Draft) -> Vec<NetworkRules<'_>> {
+        let receivers = self.accounts.iter().filter(|account| draft.content_for(account.id).is_some());
+        receivers.map(|account| account.rules().placed(&draft.base.options)).collect()
+    }
+
+    async fn idea_photo(&self, topic: &Topic) -> Result<Option<MediaId>, ApiError> {
         let Some(idea) = topic.idea else { return Ok(None) };
         Ok(self.call.engine.document::<IdeaPhoto>(IdeaPhoto::id(idea)).await?.and_then(|photo| photo.text.media))
-    }
-
-    /// An idea's own photo comes before `fitting`.
-    async fn add_photo(&self, draft: &mut Draft, topic: &Topic, fitting: Option<MediaId>) -> Result<bool, ApiError> {
-        self.show_photo(draft, self.idea_photo(topic).await?.or(fitting), "", &topic.source.title).await
     }
 
     /// Adds it in a shape that every account takes. Its alt text is `alt`, or the library's, or else `title`.
@@ -196,19 +233,15 @@ impl Planner {
             return Ok(false);
         };
         let photo = described_only_by(engine, draft.persona.or(self.call.persona()), photo).await?;
-        let receivers = self.accounts.iter().filter(|account| draft.content_for(account.id).is_some());
-        let rules: Vec<_> = receivers.map(|account| account.rules().placed(&draft.base.options)).collect();
-        let room =
-            rules.iter().map(|rules| rules.limit(Rule::AltTextLength) as usize).fold(Content::ALT_MAX, usize::min);
+        let rules = self.rules_for(draft);
         let media = match fit::plan(&photo, &rules) {
             Ok(None) => id,
-            Ok(Some(plan)) => self.call.run(FitImage { media: id, fit: plan.fit }).await?.media.id,
+            Ok(Some(plan)) => self.call.run(FitPhoto { media: id, fit: plan.fit }).await?.media.id,
             Err(_) => return Ok(false),
         };
         let alt = [alt, photo.alt.trim()].into_iter().find(|alt| !alt.is_empty()).unwrap_or(title);
-        let image = Image { media, alt: shortened(alt, room) };
-        let variants = draft.targets.iter_mut().filter_map(|target| target.variant.as_mut());
-        for part in variants.chain([&mut draft.base]).filter_map(|content| content.parts.first_mut()) {
+        let image = Image { media, alt: shortened(alt, alt_room(&rules)) };
+        for part in first_parts(draft) {
             part.images.push(image.clone());
         }
         Ok(true)

@@ -9,6 +9,7 @@ use domain::{Mutation, Reject};
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 
+use super::import::Planned;
 use super::runs::{Cancellation, Run};
 use super::slots::Place;
 use super::stored::{self, Entry};
@@ -34,7 +35,8 @@ async fn replace_planned_draft(call: &Call, command: ReplacePlannedDraft) -> Res
 /// The draft as it is now. The model may have written it meanwhile, but what a person typed or kept must not be overwritten.
 async fn unchanged(engine: &Engine, asked: &Entry) -> Result<Entry, ApiError> {
     let entry = stored::open(engine, asked.post.id).await?;
-    if (entry.is_edited() && entry.post.draft != asked.post.draft) || (entry.planned.kept && !asked.planned.kept) {
+    let is_changed_by_hand = entry.is_edited() || entry.has_chosen_picture;
+    if (is_changed_by_hand && entry.post.draft != asked.post.draft) || (entry.planned.kept && !asked.planned.kept) {
         return Err(Reject::Stale { read: asked.post.version, current: entry.post.version }.into());
     }
     Ok(entry)
@@ -98,7 +100,7 @@ impl Planner {
         let topic = self.topics(vec![entry.time.local]).await?.pop().flatten().ok_or(PlanProblem::NoOtherTopic)?;
         let written = cancellation.run(Box::pin(self.write_or_quote(&topic, entry.time.local.date()))).await?;
         let photo = self.take_photo(&topic);
-        self.draft(topic, written, photo, &[]).await
+        self.draft(topic, written, photo, self.times.variation(entry.time.local), &[]).await
     }
 
     /// A capable model's post for this draft's slot. `None` if there is no such model, or it fails.
@@ -112,10 +114,16 @@ impl Planner {
         let places = [Place { entry: None, ..entry.clone().into() }];
         let mut week = self.week(&places, self.candidates(self.first_day()).await?).await?.for_writer();
         week.used.extend(entry.planned.proposals.iter().map(|earlier| earlier.topic.clone()));
-        let Ok(Some((week, mut placed))) = self.ask_for_plan(&model, week, &places).await else { return Ok(None) };
-        let Some((place, post, mut checked)) = placed.pop() else { return Ok(None) };
-        let has_draft = |other: &Entry| other.is_open() && other.proposal.topic.idea == checked.topic.idea;
-        checked.topic.idea = checked.topic.idea.filter(|_| !self.history.iter().any(has_draft));
-        self.compose(&week, (&place, &post, checked), &model.name).await.map(Some)
+        let Ok(Some(Planned { week, remarks, mut placed })) = self.ask_for_plan(&model, week, &places).await else {
+            return Ok(None);
+        };
+        for (.., checked) in &mut placed {
+            let has_draft = |other: &Entry| other.is_open() && other.proposal.topic.idea == checked.topic.idea;
+            checked.topic.idea = checked.topic.idea.filter(|_| !self.history.iter().any(has_draft));
+        }
+        let pictures = self.pictures_by_writer(&week, &remarks, &placed).await?;
+        let Some((post, picture)) = placed.first().zip(pictures.first()) else { return Ok(None) };
+        let composed = self.compose(&week, post, picture, &model.name).await?;
+        Ok(Some((composed.draft, composed.proposal)))
     }
 }

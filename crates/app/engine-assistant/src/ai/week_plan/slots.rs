@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use assistant::week::Week;
 use assistant::week_plan::Candidate;
 use contract::ApiError;
 use contract::insights::GetBestTimes;
@@ -9,6 +10,7 @@ use contract::week_plan::Topic;
 use domain::id::AccountId;
 use domain::job::plus;
 use domain::mutation::When;
+use domain::post::Image;
 use domain::schedule::{Fold, Schedule};
 use engine_core::engine::Engine;
 use engine_planning::queues::free_until;
@@ -56,6 +58,11 @@ impl Place {
     /// What its post must be about.
     pub(super) fn own_words(&self) -> Option<Topic> {
         self.entry.as_ref()?.own_words()
+    }
+
+    /// The photos that its post keeps.
+    pub(super) fn own_photos(&self, week: &Week) -> &[Image] {
+        self.entry.as_ref().filter(|_| !week.is_piece).map(Entry::own_photos).unwrap_or_default()
     }
 }
 

@@ -1,5 +1,7 @@
 //! Reads and writes planned drafts: each is a post, and a document beside it.
 
+use std::collections::BTreeSet;
+
 use assistant::week_plan::current;
 use contract::ApiError;
 use domain::document::planned_draft::{PictureKind, PlannedDraft, Proposal, Topic};
@@ -13,9 +15,34 @@ use domain::{Mutation, Reject};
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use jiff::Timestamp;
+use jiff::civil::DateTime;
 
 const SINCE: &str = "SELECT data FROM document WHERE type = 'planned_draft' AND deleted = 0 \
     AND data ->> '$.body.when.local' >= ?1 AND (?2 IS NULL OR data ->> '$.body.persona' = ?2)";
+const TIMES: &str = "SELECT DISTINCT data ->> '$.body.when.local' FROM document \
+    WHERE type = 'planned_draft' AND deleted = 0 AND data ->> '$.body.persona' = ?1";
+
+/// Every time that a persona has had a planned draft for.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Times(BTreeSet<DateTime>);
+
+impl Times {
+    #[boxed::boxed]
+    pub(super) async fn read(engine: &Engine, persona: PersonaId) -> Result<Self, ApiError> {
+        let rows = engine.store.bulk_query(TIMES, vec![persona.to_string().into()]).await.map_err(storage)?;
+        Ok(Self(rows.iter().filter_map(|row| row.get::<String>(0).ok()?.parse().ok()).collect()))
+    }
+
+    /// Adds times that are about to get a draft.
+    pub(super) fn extend(&mut self, times: impl IntoIterator<Item = DateTime>) {
+        self.0.extend(times);
+    }
+
+    /// The variation of a card at this time. It counts the earlier times, so neighbours differ and a slot keeps its own.
+    pub(super) fn variation(&self, time: DateTime) -> u16 {
+        u16::try_from(self.0.range(..time).count() % usize::from(u16::MAX)).unwrap_or_default()
+    }
+}
 
 #[derive(Debug, Clone)]
 pub(super) struct Entry {
@@ -26,6 +53,8 @@ pub(super) struct Entry {
     pub post: Post,
     /// The one that the draft is, or was edited from.
     pub proposal: Proposal,
+    /// The user gave it another design or photo, which is no edit of its words.
+    pub has_chosen_picture: bool,
 }
 
 impl Entry {
@@ -39,6 +68,7 @@ impl Entry {
             proposal: current(&planned.proposals, &post.draft)?.clone(),
             planned,
             post,
+            has_chosen_picture: false,
         })
     }
 
@@ -54,9 +84,9 @@ impl Entry {
         self.proposal.hash != Proposal::hash_of(&self.post.draft)
     }
 
-    /// Nobody has kept, edited, scheduled or discarded it.
+    /// Nobody has kept, edited, scheduled or discarded it, or chosen its picture.
     pub(super) fn is_untouched(&self) -> bool {
-        self.is_open() && !self.planned.kept && !self.is_edited()
+        self.is_open() && !self.planned.kept && !self.is_edited() && !self.has_chosen_picture
     }
 
     pub(super) fn is_unwritten(&self) -> bool {
@@ -116,7 +146,13 @@ async fn with_posts(engine: &Engine, documents: Vec<Typed<PlannedDraft>>) -> Res
         let post = posts.remove(&document.text.post?)?;
         Entry::new(document, post)
     };
-    Ok(documents.into_iter().filter_map(entry).collect())
+    let mut entries: Vec<Entry> = documents.into_iter().filter_map(entry).collect();
+    for entry in &mut entries {
+        if entry.is_open() {
+            entry.has_chosen_picture = engine_cards::has_chosen_picture(engine, entry.post.id, &entry.proposal).await?;
+        }
+    }
+    Ok(entries)
 }
 
 /// Those that are planned for this day or later, by time, whatever became of them.

@@ -164,11 +164,11 @@ impl Planner {
         }
         let week = self.week(&places, Vec::new()).await?.for_writer();
         let model = cancellation.run(Box::pin(Model::open(engine, self.call.persona()))).await?;
-        let Some((week, placed)) = cancellation.run(self.ask_for_plan(&model, week, &places)).await? else {
+        let Some(planned) = cancellation.run(self.ask_for_plan(&model, week, &places)).await? else {
             return Ok(None);
         };
         let (_choosing, mut stored) = (run.choosing.lock().await, WeekImported::default());
-        self.store(&week, placed, &model.name, None, &mut stored).await?;
+        self.store(planned, &model.name, None, &mut stored).await?;
         Ok(Some(stored))
     }
 

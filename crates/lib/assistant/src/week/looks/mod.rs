@@ -1,0 +1,128 @@
+//! The pictures of a writer's posts: which photo and which words each one shows. This module is not part of the offered API.
+
+mod borrow;
+mod carousel;
+
+use std::collections::BTreeMap;
+
+use domain::document::planned_draft::Topic;
+use domain::id::MediaId;
+use domain::image_cards::Slide;
+use domain::looks::Design;
+
+use self::borrow::Lender;
+pub use self::borrow::Spare;
+use super::support::spaced;
+use super::{Plan, Post, Week};
+
+/// Characters of the text below a headline that leave a photo enough room.
+const BESIDE_PHOTO_MAX: usize = 100;
+
+/// What a writer says about the business and its photos, above the posts.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Remarks {
+    /// The business's name as the writer reads it. May be empty.
+    pub business: String,
+    /// The photos that suit any post, by number. `None` if the writer doesn't say.
+    pub general: Option<Vec<u32>>,
+    /// The photos that are blurred, clipped or lettered, by number.
+    pub poor: Vec<u32>,
+}
+
+impl Remarks {
+    pub fn of(plan: &Plan) -> Self {
+        plan.remarks.clone()
+    }
+
+    /// `business`, if the material has that name.
+    pub fn business_in(&self, week: &Week) -> Option<&str> {
+        let name = spaced(&self.business);
+        let mut texts = week.sources.iter().flat_map(|one| [&one.topic.source.title, &one.topic.source.text]);
+        let is_known = !name.trim().is_empty() && texts.any(|text| spaced(text).contains(&name));
+        is_known.then_some(self.business.as_str())
+    }
+}
+
+/// A post that needs a picture.
+#[derive(Debug, Clone, Copy)]
+pub struct Wanted<'a> {
+    pub post: &'a Post,
+    pub topic: &'a Topic,
+    /// The photo that the owner gave for it, which comes before the writer's.
+    pub own_photo: Option<MediaId>,
+}
+
+/// What a post is to show.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Picture {
+    /// A photo to show without words. The card is then only for the case that this fails.
+    pub bare: Option<MediaId>,
+    /// Its card, or its carousel.
+    pub slides: Vec<Slide>,
+    /// That of the first slide. The others share its variation.
+    pub design: Design,
+    /// The other slides' icons, by headline.
+    pub icons: BTreeMap<String, String>,
+    /// The writer's description of the first photo. May be empty.
+    pub alt: String,
+    /// The photos that the writer chose. `None` stands for a number that no photo has.
+    pub chosen: Vec<Option<MediaId>>,
+}
+
+impl Picture {
+    /// A card that nobody worded for a photo. With one, it loses a long text, which the post has too.
+    pub fn of_card(mut slide: Slide, photo: Option<MediaId>) -> Self {
+        if photo.is_some() {
+            slide.fields.retain(|id, text| id != "text" || text.chars().count() <= BESIDE_PHOTO_MAX);
+        }
+        Self { slides: vec![Slide { photo, ..slide }], ..Self::default() }
+    }
+
+    /// One for each slide.
+    pub fn designs(&self) -> Vec<Design> {
+        let of_point = |point: &Slide| {
+            let icon = point.fields.get("headline").and_then(|headline| self.icons.get(headline));
+            Design { variation: self.design.variation, icon: icon.cloned().unwrap_or_default(), ..Design::default() }
+        };
+        std::iter::once(self.design.clone()).chain(self.slides.iter().skip(1).map(of_point)).collect()
+    }
+
+    /// With only the photos that were chosen for it.
+    fn as_chosen(week: &Week, wanted: &Wanted<'_>) -> Self {
+        let post = wanted.post;
+        let media = |number: u32| week.photo(number).map(|photo| photo.media);
+        let writers = post.photo.and_then(media);
+        let first = wanted.own_photo.or(writers);
+        let of_points = || post.slide_photos.iter().copied().take(post.slides.len());
+        let photos = std::iter::once(first).chain(of_points().map(|number| number.and_then(media)));
+        let (mut slides, _) = post.slides(false);
+        for (slide, photo) in slides.iter_mut().zip(photos) {
+            slide.photo = photo;
+        }
+        Self {
+            bare: first.filter(|_| !post.has_card_words()),
+            slides,
+            icons: post.slide_icons.clone(),
+            design: Design { stress: post.stress.clone(), icon: post.icon.clone(), ..Design::default() },
+            alt: if first.is_some() && first == writers { post.alt.clone() } else { String::new() },
+            chosen: post.photo.into_iter().chain(of_points().flatten()).map(media).collect(),
+        }
+    }
+}
+
+/// One picture for each post, which are in the order of their times.
+pub fn pictures(week: &Week, remarks: &Remarks, spare: Spare, posts: &[Wanted<'_>]) -> Vec<Picture> {
+    let mut pictures: Vec<Picture> = posts.iter().map(|wanted| Picture::as_chosen(week, wanted)).collect();
+    let mut lender = Lender::new(week, remarks, spare, posts, &pictures);
+    // a feed shows the first slides, so they borrow first
+    for (at, picture) in pictures.iter_mut().enumerate() {
+        let of_a_point = picture.slides.iter().rev().find_map(|slide| slide.photo);
+        if let Some(first) = picture.slides.first_mut().filter(|first| first.photo.is_none()) {
+            first.photo = lender.lend(at, picture.design.icon.is_empty()).or(of_a_point);
+        }
+    }
+    for (at, picture) in pictures.iter_mut().enumerate() {
+        carousel::fill(&mut picture.slides, || lender.lend(at, picture.icons.is_empty()));
+    }
+    pictures
+}
