@@ -34,7 +34,7 @@ const READS_GERMAN: &[&str] = &[
     "crates/net/networks/src/language.rs",
     "crates/lib/tabular/src/dates.rs",
     "crates/lib/trends/src/assess.rs",
-    "crates/lib/website/src/name.rs",
+    "crates/lib/website/src/name/spelling.rs",
     "crates/lib/website/src/text/quotes.rs",
     "ui/state/src/fuzzy.rs",
 ];
