@@ -110,6 +110,8 @@ struct Evidence {
     addresses: Vec<String>,
     menu: HashSet<String>,
     town: String,
+    /// Other pages have the home page's title too, so it isn't the name of one page.
+    is_title_shared: bool,
     /// The site's sentences.
     prose: String,
 }
@@ -136,6 +138,7 @@ impl Evidence {
             addresses: domain.chain(linked.into_iter().cloned()).collect(),
             menu: pages.iter().flat_map(|page| &page.names.menu).cloned().collect(),
             town: letters(&business.town),
+            is_title_shared: pages.iter().skip(1).any(|page| page.title == home.title),
             prose: format!("{}\n{}", sentences.join("\n"), home.description),
         }
     }
@@ -195,7 +198,8 @@ impl Evidence {
         let is_domain = !name.contains(' ') && name.contains('.');
         let is_only_a_title = voters.iter().all(|place| matches!(place, Place::Title | Place::Opening))
             && self.sources.iter().any(|source| source.place == Place::Title && source.text == own);
-        let is_lone_title = is_only_a_title && !is_confirmed && mentions == 0 && name.split(' ').count() <= 2;
+        let is_repeated = is_confirmed || mentions > 0 || self.is_title_shared;
+        let is_lone_title = is_only_a_title && !is_repeated && name.split(' ').count() <= 2;
 
         let long_words = || name.split(' ').filter(|word| word.chars().count() > 3);
         // in a script without spaces, about four characters make a word

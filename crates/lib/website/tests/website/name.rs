@@ -73,6 +73,8 @@ fn what_all_titles_start_with_is_the_name_whatever_follows_it() {
 fn a_word_of_the_name_that_starts_many_others_is_not_the_name() {
     let body = "<h1>SV Auenfeld - Tennis</h1><p>Tennisplätze, Tennisstunden, Tennisbälle und Tennisschuhe haben wir.";
     assert_eq!(name(&[("Tennis Auenfeld", body)]), "Tennis Auenfeld");
+    let other = ("Tennis Auenfeld", "<p>Wer Tennis lernen will, kann bei uns Tennis spielen, denn Tennis hält jung.");
+    assert_eq!(name(&[("Tennis Auenfeld", body), other]), "Tennis Auenfeld");
 }
 
 #[test]
