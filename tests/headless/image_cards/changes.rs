@@ -8,7 +8,7 @@ use super::{
     accounts, card_of, column, design_of, edit, images, library, parts, photo, sizes, stored, undo_all, write,
 };
 use crate::ada::{self, ask};
-use crate::assistant::week_plan::{drafts, schedule, set_up};
+use crate::assistant::week_plan::{drafts, next_week, schedule, set_up};
 
 #[test]
 fn another_design_keeps_each_accounts_size_slides_and_alt_text_and_can_be_undone() {
@@ -110,10 +110,15 @@ fn a_post_without_a_card_gets_the_new_photo_in_a_shape_that_its_network_takes() 
 fn a_planned_draft_keeps_its_problems_and_only_a_chosen_picture_outlasts_the_next_paste() {
     let (_folder, _, _, app) = ada::start();
     let persona = set_up(&app, &["linkedin"]);
+    let slots = ask(&app, "get_week_brief", json!({ "persona": persona, "from": next_week() }))["slots"].take();
+    let slots = column(&slots, "/local");
     let paste = |posts: [(&str, &str); 2]| {
-        ask(&app, "get_week_brief", json!({ "persona": persona }));
-        let post = |(text, support)| json!({ "text": text, "support": [support], "card": { "headline": "Come by" } });
-        ask(&app, "import_week_plan", json!({ "persona": persona, "text": json!(posts.map(post)).to_string() }))
+        let post = |((text, support), slot): (&(&str, &str), &String)| {
+            let card = json!({ "headline": "Come by" });
+            json!({ "slot": slot.replace('T', " "), "text": text, "support": [support], "card": card })
+        };
+        let text = Value::from_iter(posts.iter().zip(&slots).map(post)).to_string();
+        ask(&app, "import_week_plan", json!({ "persona": persona, "text": text }))
     };
     let wrong = "Our seeded rye is £4.20.";
     let terrace = "Twenty seats stand beneath an old walnut tree.";

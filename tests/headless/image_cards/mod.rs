@@ -294,9 +294,11 @@ fn the_headline_font_outlasts_a_saved_brand_and_can_be_undone() {
     let slide = json!({ "template": "statement", "fields": { "headline": "Rye" } });
     let preview = || ask(&app, "preview_card", json!({ "persona": persona, "slide": slide, "side": 200 }));
     let save = |family: &str| app.call("save_headline_font", json!({ "persona": persona, "family": family }));
+    let save_brand = || ask(&app, "save_persona_brand", json!({ "brand": { "persona": persona, "font": "Inter" } }));
+    save_brand();
     let plain = preview();
     let saved = save(domain::document::headline_font::HeadlineFont::BUNDLED).unwrap();
-    ask(&app, "save_persona_brand", json!({ "brand": { "persona": persona, "font": "Inter" } }));
+    save_brand();
     assert!(preview()["image"] != plain["image"] && preview()["warnings"] == json!([]));
     ask(&app, "undo", json!({ "undo": saved["undo"] }));
     assert!(preview() == plain);
