@@ -33,7 +33,8 @@ fn closes(rest: &str, in_list: bool) -> bool {
     let is_new_line = rest.trim_start_matches(' ').starts_with('\n');
     match after_comma {
         _ if ends(next) => true,
-        Some(next) if in_list => ends(next) || next.starts_with(QUOTES),
+        // a list of slides may mix texts and objects
+        Some(next) if in_list => ends(next) || next.starts_with(QUOTES) || next.starts_with('{'),
         Some(next) => ends(next) || key(next, !rest.starts_with(",\n")).is_some(),
         // a comma is missing
         None => is_new_line && if in_list { next.starts_with(QUOTES) } else { key(next, true).is_some() },

@@ -113,7 +113,7 @@ fn a_title_on_a_card_and_a_slides_photo_are_checked() {
     assert_eq!(problems(json!({ "title": "At the counter", "photo": SHOP })), []);
     assert_ne!(problems(json!({ "title": "Now only £1.99", "photo": SHOP })), []);
     let slide = json!({ "text": "Tom Okafor looks after the counter.", "photo": PRIYA });
-    let swapped = Problem::Changed { from: "Priya Nandakumar".into(), to: "Tom Okafor".into() };
+    let swapped = Problem::Changed { from: "Priya".into(), to: "Tom".into() };
     assert_eq!(problems(json!({ "slides": [slide] })), [swapped]);
 }
 
