@@ -256,8 +256,9 @@ impl Gym {
         ] {
             self.run(owner, command, body);
         }
-        let planned = owner.laptop.ask("list_planned_drafts", json!({ "persona": gym }))[0]["post"].take();
-        self.run(owner, "change_photo", json!({ "post": planned, "photo": logo }));
+        let planned = owner.laptop.ask("list_planned_drafts", json!({ "persona": gym }))["drafts"].take();
+        let pictured = planned.as_array().unwrap().iter().find(|draft| !draft["image"].is_null()).unwrap();
+        self.run(owner, "change_photo", json!({ "post": pictured["post"], "photo": logo }));
     }
 
     /// One rule makes an idea of a feed's item, and one a draft.
