@@ -291,7 +291,7 @@ fn retention_removes_a_discarded_draft_with_what_was_kept_beside_it() {
 }
 
 /// Sets up a persona from a site, for three networks that need three sizes of card.
-pub fn from_site(scene: &Scene, site: &Site) {
+pub(super) fn from_site(scene: &Scene, site: &Site) {
     scene.ask("change_settings", json!({ "settings": { "private_servers": [site.exception()] } }));
     for network in ["instagram", "linkedin", "x"] {
         ada::add_manual(&scene.laptop, network, "shop");
