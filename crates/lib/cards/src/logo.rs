@@ -152,7 +152,7 @@ fn rows(image: &DynamicImage) -> impl Iterator<Item = std::slice::ChunksExact<'_
 }
 
 /// The colour of most of its border, if all of that is opaque.
-pub fn ground_color(picture: &Picture) -> Option<Rgb> {
+fn ground_color(picture: &Picture) -> Option<Rgb> {
     let image = picture.image();
     let sides = rows(image).flat_map(|mut row| [row.next(), row.next_back()]).flatten();
     let mut border: Vec<&[u8]> = rows(image).take(1).chain(rows(image).last()).flatten().chain(sides).collect();

@@ -9,13 +9,16 @@ use jpeg_encoder::{ChromaSubsamplingMethod, ColorType, SamplingFactor};
 use subject::Subject;
 
 use crate::color::WHITE;
-use crate::logo::{Logo, ground_color};
+use crate::logo::Logo;
 use crate::{Error, Rgb, Size};
 
 const SIDE_MAX: u32 = 12_000;
 const DECODE_MAX: u64 = 256 * 1024 * 1024;
 /// Every network takes an image of this size.
 const BYTES_WANTED: usize = 950_000;
+
+/// Two flat colours whose channels differ by more show where they meet.
+const SEAM: u8 = 3;
 
 /// A decoded image. Clones share its pixels.
 #[derive(Clone)]
@@ -86,7 +89,7 @@ impl Picture {
             };
             let small = RgbImage::from_fn(small.width(), small.height(), on_white);
             let subject = Subject::find(&small, small.width(), small.height());
-            (subject, ground_color(&Self::new(small.into())))
+            (subject, even_border(&small))
         })
     }
 
@@ -139,6 +142,17 @@ impl Picture {
             RgbImage::from_raw(width, height, cropped).map(DynamicImage::from)
         }
     }
+}
+
+/// The colour of its border, if that is so even that it can be continued without a seam.
+fn even_border(image: &RgbImage) -> Option<Rgb> {
+    let is_border = |x, y| x == 0 || y == 0 || x + 1 == image.width() || y + 1 == image.height();
+    let mut border: Vec<Rgb> =
+        image.enumerate_pixels().filter(|(x, y, _)| is_border(*x, *y)).map(|(.., pixel)| pixel.0).collect();
+    border.sort_unstable();
+    let usual = *border.get(border.len() / 2)?;
+    let is_alike = |pixel: &&Rgb| pixel.iter().zip(usual).all(|(one, other)| one.abs_diff(other) <= SEAM);
+    (border.iter().filter(is_alike).count() * 10 >= border.len() * 9).then_some(usual)
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -11,6 +11,10 @@ use crate::{Picture, Rgb};
 const INTEREST_MIN: f32 = 0.66;
 /// Where the subject runs off the photo anyway, it may lose this much more of it.
 const EDGE_SLACK: f32 = 0.075;
+/// A photo that is less than this much wider than high usually shows one person or one thing.
+pub const TALL_RATIO: f32 = 1.15;
+/// A thing's base has little detail, and often lies below what was found of it.
+const BASE_MARGIN: f32 = 0.08;
 /// A little zoom can move the subject clear of a panel.
 const ZOOMS: [f32; 3] = [1.0, 1.08, 1.16];
 /// A frame is for photos whose subject is in doubt, so it crops little.
@@ -42,6 +46,9 @@ impl<'a> Source<'a> {
             keep.left = if keep.left < 0.01 { slack.min(keep.right) } else { keep.left };
             keep.right = if keep.right > 0.99 { (1.0 - slack).max(keep.left) } else { keep.right };
             keep.bottom = if keep.bottom > 0.99 { (1.0 - EDGE_SLACK).max(keep.top) } else { keep.bottom };
+            if !subject.has_people() && picture.ratio() < TALL_RATIO {
+                keep.bottom = (subject.keep().bottom + BASE_MARGIN).min(1.0);
+            }
         } else if ground.is_none() {
             keep = Region { left: 0.0, top: 0.0, right: 1.0, bottom: 1.0 };
         }

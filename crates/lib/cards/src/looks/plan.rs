@@ -1,7 +1,7 @@
 //! Divides a card between its photo and its words. The layout follows the photo.
 
 use super::api::{Design, Layout};
-use super::crop::Source;
+use super::crop::{Source, TALL_RATIO};
 use super::shapes::{between, centre};
 use super::sheet::Sheet;
 use super::style::Padding;
@@ -19,8 +19,6 @@ const PHOTO_MIN: f32 = 0.4;
 const TIGHT: f32 = 0.76;
 /// Between an inset photo and the card's edges.
 const INSET_MARGIN: f32 = 80.0;
-/// A photo that is less than this much wider than high may lose its foot to the words.
-const TALL_RATIO: f32 = 1.15;
 /// On an upright card, the share of its height that a column beside the photo may fill.
 const NARROW_COLUMN_MAX: f32 = 0.42;
 /// The share of a story's top margin that the app's header covers for certain.
