@@ -211,9 +211,10 @@ impl Evidence {
             (is_page_name || is_domain || own == self.town, -NOT_A_NAME),
         ];
         let adjustment: f32 = adjustments.into_iter().filter(|(holds, _)| *holds).map(|(_, points)| points).sum();
-        votes + in_prose + adjustment
-            - words.saturating_sub(WORDS_MAX) as f32 * LONG_NAME
-            - lower_case as f32 * LOWER_CASE
+        // a long name that two places state in full is no slogan
+        let statements = self.sources.iter().filter(|source| source.place.names_the_site() && source.offers(name));
+        let excess = if statements.count() > 1 { 0 } else { words.saturating_sub(WORDS_MAX) };
+        votes + in_prose + adjustment - excess as f32 * LONG_NAME - lower_case as f32 * LOWER_CASE
     }
 }
 

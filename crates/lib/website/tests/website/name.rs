@@ -93,3 +93,18 @@ fn a_legal_form_is_left_out() {
     let names = ["Stone Wheel GmbH", "Stone Wheel, S.L.", "Stone Wheel"];
     assert_eq!(names.map(looks::without_legal_form), ["Stone Wheel"; 3]);
 }
+
+#[test]
+fn a_long_name_that_two_places_state_beats_a_part_of_it() {
+    const WHOLE: &str = "Heron Valley Apple Orchard Farm";
+    let body = format!(
+        "<header><img class=logo src=logo.png alt='{WHOLE} Logo'></header><p>Heron Valley has grown apples for a century.\
+         <p>The soil of Heron Valley keeps them crisp all winter.<p>Drive up Heron Valley and turn left at the mill.\
+         <p>Welcome to {WHOLE}, open on every weekend.<footer>© 2027 {WHOLE}</footer>"
+    );
+    let html = format!("<title>Heron Apple Orchard | Heron Valley | Pick Your Own</title>{body}");
+    let page = Page::read(&html, &Url::parse("http://127.0.0.1:8000/").unwrap());
+    let mut business = Business::default();
+    WHOLE.clone_into(&mut business.name);
+    assert_eq!(profile::name(&[page], &business), WHOLE);
+}
