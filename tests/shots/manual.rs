@@ -17,7 +17,7 @@ const RECORDED: (&str, &str) = (
     "SmolLM2-1.7B-Instruct",
     "Our home brewing class is back on Saturday at 10 am. Tickets cost £25, and you will take home a bag of fresh coffee.",
 );
-/// Claude's unedited answer to the brief for the roastery.
+/// Claude's unedited answer to the brief for the roastery. Its posts name weekdays, and suit a week that starts on a Sunday.
 const WEEK: &str = include_str!("week-answer.txt");
 const PATIENCE: Duration = Duration::from_secs(400);
 
