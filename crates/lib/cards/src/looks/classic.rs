@@ -11,6 +11,7 @@ use super::shapes::{
 };
 use super::sheet::Sheet;
 use super::style::{Headlines, Padding, Row, Stress, Style};
+use super::words::Emblem;
 use crate::color::mix;
 use crate::scene::Area;
 use crate::{Brand, Rgb};
@@ -96,8 +97,8 @@ impl Style for Classic {
     fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb) {
         let [metal, ..] = tone.art;
         let radius = area.width.min(area.height) * 0.43;
-        // a wreath would praise whatever a slide lists
-        if sheet.words.step.is_some() {
+        // a wreath would praise whatever an icon shows or a slide lists
+        if matches!(sheet.words.emblem(), Some(Emblem::Icon(_) | Emblem::Step(_))) {
             sheet.stroke(circle(centre(area), radius * 1.1), metal, 3.0);
             sheet.stroke(circle(centre(area), radius * 1.1 - 12.0), metal, 1.5);
         } else {

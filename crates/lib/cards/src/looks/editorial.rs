@@ -50,11 +50,11 @@ impl Style for Editorial {
         let main = seeds.main;
         let black = oklch(0.2, 0.012, main.hue);
         let paper = oklch(0.965, 0.012, 85.0);
-        let is_light = main.lightness > 0.66;
+        let is_light = main.lightness > 0.66 || main.is_sunny();
+        let lightness = main.lightness.clamp(if main.is_sunny() { 0.78 } else { 0.32 }, 0.9);
         let on_colour = if is_light { black } else { paper };
         // a whole page of a screen's pure colour glares
-        let ground =
-            oklch(main.lightness.clamp(0.32, 0.9), main.chroma.min(if is_light { 0.13 } else { 0.15 }), main.hue);
+        let ground = oklch(lightness, main.chroma.min(if is_light { 0.13 } else { 0.15 }), main.hue);
         let ground = legible(ground, on_colour, 5.2);
         let sand = oklch(0.86, 0.075, 78.0);
         let glow = oklch(main.lightness.clamp(0.78, 0.88), main.chroma.min(0.11), main.hue);

@@ -12,7 +12,7 @@ use crate::scene::Area;
 use crate::{Picture, Rgb};
 
 /// A logo with thinner strokes than this can't be read in a feed.
-const STROKE_MIN: f32 = 2.3;
+const STROKE_MIN: f32 = 2.6;
 /// A logo's file is enlarged no more than this.
 const SCALE_MAX: f32 = 1.6;
 /// A narrower logo is a mark, and gets the name beside it.

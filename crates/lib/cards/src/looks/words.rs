@@ -34,7 +34,9 @@ impl<'a> Words<'a> {
         let last = leading.and_then(|(_, value)| value.paragraphs.last());
         let is_question = last.is_some_and(|last| last.ends_with(['?', '？', '؟']));
         let is_quotation = card.template.id == "quote";
-        let icon = (card.photo.is_none() && !is_quotation).then(|| Icon::named(&card.design.icon)).flatten();
+        // a list needs the room, and a quotation has its mark
+        let takes_icon = card.photo.is_none() && !is_quotation && content.get("items").is_none();
+        let icon = takes_icon.then(|| Icon::named(&card.design.icon)).flatten();
         Self { content, headline, step, icon, is_quotation, is_question }
     }
 
