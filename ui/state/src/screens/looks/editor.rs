@@ -165,14 +165,13 @@ mod tests {
     use domain::document::card_template::CardTemplate;
     use domain::id::MediaId;
     use domain::image_cards::{Scheme, Slide};
-    use uuid::Uuid;
 
     use super::*;
 
     const CLOSE_UP: Framing = Framing { zoom: 200, x: 300, y: 400 };
 
     fn photo(number: u128) -> MediaId {
-        MediaId::new(Uuid::from_u128(number))
+        MediaId::of(&number.to_be_bytes())
     }
 
     fn card() -> Card {
