@@ -181,6 +181,23 @@ impl Evidence {
         spellings.into_iter().rev().max_by_key(looks).unwrap_or(name)
     }
 
+    /// How many of the places that name the site have exactly this name.
+    fn statements(&self, name: &str) -> usize {
+        self.sources.iter().filter(|source| source.place.names_the_site() && source.offers(name)).count()
+    }
+
+    /// Two places state it in full, so it is no slogan however long it is.
+    fn is_stated(&self, name: &str) -> bool {
+        self.statements(name) > 1
+    }
+
+    /// It is only a part of a stated name, such as the valley that a farm is named after.
+    fn is_fragment(&self, name: &str) -> bool {
+        let own = letters(name);
+        let mut offered = self.sources.iter().flat_map(|source| &source.names);
+        self.statements(name) == 0 && offered.any(|whole| letters(whole).contains(&own) && self.is_stated(whole))
+    }
+
     fn score(&self, name: &str) -> f32 {
         let own = letters(name);
         let voters: Vec<Place> =
@@ -192,6 +209,7 @@ impl Evidence {
         let mentions = self.mentions(name);
         // sentences confirm a name, but repeating a phrase doesn't make it one
         let in_prose = (mentions as f32 * if name.contains(' ') { 1.0 } else { 0.4 }).min(offers);
+        let in_prose = if self.is_fragment(name) { 0.0 } else { in_prose };
 
         let is_confirmed = is_in_address || mentions > 1 || voters.iter().any(|place| place.names_the_site());
         let is_page_name = self.menu.contains(&own) && !is_confirmed;
@@ -211,9 +229,7 @@ impl Evidence {
             (is_page_name || is_domain || own == self.town, -NOT_A_NAME),
         ];
         let adjustment: f32 = adjustments.into_iter().filter(|(holds, _)| *holds).map(|(_, points)| points).sum();
-        // a long name that two places state in full is no slogan
-        let statements = self.sources.iter().filter(|source| source.place.names_the_site() && source.offers(name));
-        let excess = if statements.count() > 1 { 0 } else { words.saturating_sub(WORDS_MAX) };
+        let excess = if self.is_stated(name) { 0 } else { words.saturating_sub(WORDS_MAX) };
         votes + in_prose + adjustment - excess as f32 * LONG_NAME - lower_case as f32 * LOWER_CASE
     }
 }
