@@ -168,6 +168,7 @@ fn design(design: &Design, focus: Focus) -> drawn::Design {
         Layout::Full => drawn::Layout::Full,
         Layout::Split => drawn::Layout::Split,
         Layout::Inset => drawn::Layout::Inset,
+        Layout::Backdrop => drawn::Layout::Backdrop,
     });
     drawn::Design {
         layout,
@@ -183,6 +184,7 @@ const fn stored_layout(layout: drawn::Layout) -> Layout {
         drawn::Layout::Full => Layout::Full,
         drawn::Layout::Split => Layout::Split,
         drawn::Layout::Inset => Layout::Inset,
+        drawn::Layout::Backdrop => Layout::Backdrop,
     }
 }
 

@@ -6,7 +6,7 @@ use std::error::Error;
 use std::fs;
 use std::time::Instant;
 
-use cards::looks::{Card, Design, Look, Photo};
+use cards::looks::{Card, Design, Layout, Look, Photo};
 use cards::{Brand, Fields, Font, Picture, Size, Slide};
 use serde::Deserialize;
 
@@ -26,6 +26,8 @@ struct Case {
     stress: String,
     icon: String,
     variation: u16,
+    /// Asks for the photo to lie behind the words.
+    backdrop: bool,
     /// 4:5 if empty.
     sizes: Vec<Size>,
 }
@@ -40,7 +42,8 @@ fn main() -> Result<(), Box<dyn Error>> {
         let logo = case.logo.as_ref().map(picture).transpose()?;
         let photo = case.photo.as_ref().map(picture).transpose()?.map(|picture| Photo { picture, full_size: None });
         let brand = &Brand { name: case.name, logo, colors: case.colors, font: Font::Family(case.font) };
-        let design = &Design { stress: case.stress, icon: case.icon, variation: case.variation, ..Design::default() };
+        let layout = case.backdrop.then_some(Layout::Backdrop);
+        let design = &Design { layout, stress: case.stress, icon: case.icon, variation: case.variation, framing: None };
         let template = cards::template(&case.template).ok_or("there is no such template")?;
         let is_wanted = |look: &Look| case.look.is_empty() || format!("{look:?}").eq_ignore_ascii_case(&case.look);
         for look in Look::ALL.into_iter().filter(is_wanted) {

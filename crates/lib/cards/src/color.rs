@@ -17,11 +17,16 @@ pub const NEAR_BLACK: Rgb = [16, 17, 20];
 const DEFAULT: Rgb = [43, 71, 201];
 
 pub fn luminance(color: Rgb) -> f32 {
-    let [red, green, blue] = color.map(|channel| match f32::from(channel) / 255.0 {
+    let [red, green, blue] = linear(color);
+    0.2126 * red + 0.7152 * green + 0.0722 * blue
+}
+
+/// Each channel's share of light, without sRGB's curve.
+pub fn linear(color: Rgb) -> [f32; 3] {
+    color.map(|channel| match f32::from(channel) / 255.0 {
         share @ ..=0.04045 => share / 12.92,
         share => ((share + 0.055) / 1.055).powf(2.4),
-    });
-    0.2126 * red + 0.7152 * green + 0.0722 * blue
+    })
 }
 
 /// WCAG 2's contrast ratio, from 1 to 21.

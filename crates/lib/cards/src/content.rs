@@ -41,6 +41,14 @@ impl<'a> Content<'a> {
         Self(template.fields.iter().filter_map(value).collect())
     }
 
+    /// Takes "2." off the headline, for a card that shows the number itself. A number above `count` is the day of a date.
+    pub fn take_number(&mut self, count: u32) -> Option<u32> {
+        let headline = self.0.iter_mut().find(|value| value.field.id == "headline")?.paragraphs.first_mut()?;
+        let (number, rest) = crate::points::numbered(headline).filter(|(number, _)| *number <= count)?;
+        *headline = rest.to_owned();
+        Some(number)
+    }
+
     pub fn get(&self, field: &str) -> Option<&Value<'a>> {
         self.0.iter().find(|value| value.field.id == field)
     }

@@ -8,7 +8,7 @@ use crate::logo::Logo;
 use crate::scene::{Area, Block, Icon, Item, Kind, Scene};
 use crate::template::{Decoration, FontRole, Mark, Node, PhotoPlace, Role};
 use crate::text::{Look, Typesetter};
-use crate::{Align, Card, Finding, PhotoUse, Picture, Scheme, Slide, points};
+use crate::{Align, Card, Finding, PhotoUse, Picture, Scheme, Slide};
 
 pub const SIDE: f32 = 1080.0;
 const ARROW_HEIGHT: f32 = 76.0;
@@ -36,12 +36,7 @@ const NAME_CHARACTERS_MAX: usize = 200;
 /// Takes the number off a slide's headline, if the template draws it apart.
 pub fn take_number(card: &Card<'_>, content: &mut Content<'_>) -> Option<u32> {
     card.template.layout.body.iter().find(|node| matches!(node, Node::Number(_)))?;
-    let headline = content.0.iter_mut().find(|value| value.field.id == "headline")?.paragraphs.first_mut()?;
-    // a higher number is the day of a date
-    let count = card.slide?.count;
-    let (number, rest) = points::numbered(headline).filter(|(number, _)| *number <= count)?;
-    *headline = rest.to_owned();
-    Some(number)
+    content.take_number(card.slide?.count)
 }
 
 fn palette(card: &Card<'_>, is_on_photo: bool, findings: &mut Vec<Finding>) -> Palette {

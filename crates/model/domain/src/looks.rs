@@ -41,6 +41,8 @@ pub enum Layout {
     Split,
     /// It has a frame, and is shown whole or nearly so.
     Inset,
+    /// It lies darkened behind the words. That doesn't suit a photo of people.
+    Backdrop,
 }
 
 /// The part of a photo that the user chose to show.
@@ -75,7 +77,7 @@ pub struct Design {
     pub variation: u16,
     /// The headline's words to stress. By default they are chosen by their place.
     pub stress: String,
-    /// Names of Phosphor icons, with commas between them. The first that exists is the picture of a slide without a photo.
+    /// Names of Phosphor icons, with commas between them. Those that exist make the drawing on a slide without a photo.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub icon: String,
     /// By default the subject is kept in view.

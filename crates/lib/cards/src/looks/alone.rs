@@ -1,9 +1,8 @@
-//! The words of a card without a photo. A price, a figure, a slide's number, an icon or a quotation mark is their picture.
+//! The words of a card without a photo. A price, a figure, a slide's number, a drawing or a quotation mark is their picture.
 
 use super::block::{Block, Pen};
 use super::column::Manner;
 use super::faces::Role;
-use super::shapes::{around, centre};
 use super::sheet::Sheet;
 use super::words::Emblem;
 use crate::scene::Area;
@@ -12,13 +11,13 @@ use crate::scene::Area;
 const HEADLINE_MIN: f32 = 110.0;
 const EMBLEM_MAX: f32 = 520.0;
 const EMBLEM_MIN: f32 = 250.0;
-/// An icon and a slide's number are smaller by these factors.
-const ICON_SHARE: f32 = 0.78;
+/// A drawing and a slide's number differ from those by these factors.
+const DRAWING_SHARE: f32 = 1.15;
 const STEP_SHARE: f32 = 0.5;
 /// The share of the height that an emblem may take.
-const EMBLEM_SHARE: f32 = 0.5;
+const EMBLEM_SHARE: f32 = 0.56;
 const QUOTATION_MARK: std::ops::Range<f32> = 50.0..130.0;
-const GAP: f32 = 40.0;
+const GAP: f32 = 48.0;
 
 impl Sheet<'_> {
     pub fn write_alone(&mut self, area: Area, manner: Manner) {
@@ -34,38 +33,43 @@ impl Sheet<'_> {
         };
         let share = match emblem {
             Emblem::Price(_) | Emblem::Figure(_) => 1.0,
-            Emblem::Icon(_) => ICON_SHARE,
+            Emblem::Drawing(_) => DRAWING_SHARE,
             Emblem::Step(_) => STEP_SHARE,
         };
         let side = (EMBLEM_MAX * share).min(area.height * EMBLEM_SHARE).min(spare - 2.0 * GAP);
         let beside_emblem = Manner { has_emblem: true, ..manner };
         let place = if self.is_wide() {
             self.write_beside(area, beside_emblem, emblem, (1.25 * EMBLEM_MAX * share).min(area.height))
-        } else if side >= EMBLEM_MIN * share {
+        } else if side >= EMBLEM_MIN * share.min(1.0) {
             self.write_stacked(area, beside_emblem, emblem, side)
         } else {
             return self.write(area, manner);
         };
+        let (text, field) = match emblem {
+            Emblem::Price(price) => (price.to_owned(), Some("price")),
+            Emblem::Figure(figure) => (figure.to_owned(), Some("figure")),
+            Emblem::Step(step) => (format!("{step:02}"), None),
+            Emblem::Drawing(icons) => return self.drawing(icons, place, manner.tone),
+        };
         let (inner, color) = self.style.emblem(self, place, manner.tone);
-        let pen = Pen::new(Role::Headline, EMBLEM_MAX, color);
         let mut block = Block::default();
-        match emblem {
-            Emblem::Price(price) => block.centred(&mut self.setter, price, pen.of("price"), inner),
-            Emblem::Figure(figure) => block.centred(&mut self.setter, figure, pen.of("figure"), inner),
-            Emblem::Step(step) => block.centred(&mut self.setter, &format!("{step:02}"), pen, inner),
-            Emblem::Icon(icon) => {
-                // the place is as low as a line of text
-                let side = (inner.width * 0.85).min(inner.height * 1.25);
-                block.fill(icon.within(around(centre(inner), side, side)), color);
-            }
-        }
+        block.centred(&mut self.setter, &text, Pen { field, ..Pen::new(Role::Headline, EMBLEM_MAX, color) }, inner);
         self.draw(block, 0.0, 0.0);
     }
 
-    /// Returns the emblem's place. A price follows the words, and the others lead them.
+    /// A price follows the words, and so does every other drawing.
+    fn is_last(&self, emblem: Emblem<'_>) -> bool {
+        match emblem {
+            Emblem::Price(_) => true,
+            Emblem::Drawing(_) => self.variation % 2 == 1 && self.words.field("items").is_empty(),
+            Emblem::Figure(_) | Emblem::Step(_) => false,
+        }
+    }
+
+    /// Returns the emblem's place.
     fn write_beside(&mut self, area: Area, manner: Manner, emblem: Emblem<'_>, side: f32) -> Area {
-        let side = side.min(area.width * 0.38);
-        let is_last = matches!(emblem, Emblem::Price(_));
+        let side = side.min(area.width * 0.42);
+        let is_last = self.is_last(emblem);
         let taken = side + 1.5 * GAP;
         self.write(
             Area { x: if is_last { area.x } else { area.x + taken }, width: area.width - taken, ..area },
@@ -78,11 +82,11 @@ impl Sheet<'_> {
     fn write_stacked(&mut self, area: Area, manner: Manner, emblem: Emblem<'_>, side: f32) -> Area {
         let block = self.set(Area { height: area.height - side - GAP, ..area }, manner);
         let top = area.y + (area.height - block.height - side - GAP).max(0.0) / 2.0;
-        let is_last = matches!(emblem, Emblem::Price(_));
+        let is_last = self.is_last(emblem);
         let y = if is_last { top + block.height + GAP } else { top };
         self.draw(block, area.x, if is_last { top } else { top + side + GAP });
-        let is_amount = matches!(emblem, Emblem::Price(_) | Emblem::Figure(_));
-        let width = if is_amount || self.style.headlines().is_centred { area.width } else { side };
+        let width =
+            if !matches!(emblem, Emblem::Step(_)) || self.style.headlines().is_centred { area.width } else { side };
         Area::new(area.x + (area.width - width) * manner.align, y, width, side)
     }
 

@@ -24,6 +24,8 @@ pub enum Layout {
     Split,
     /// It has a frame, and is shown whole or nearly so.
     Inset,
+    /// It lies darkened behind the words. It is used only when asked for, since it might hide a face.
+    Backdrop,
 }
 
 /// The part of the photo that the user chose to show.
@@ -43,7 +45,7 @@ pub struct Design {
     pub variation: u16,
     /// The headline's words to stress. If it doesn't have them, they are chosen by their place.
     pub stress: String,
-    /// Names of Phosphor icons, with commas between them. The first that exists is the picture of a card without a photo.
+    /// Names of Phosphor icons, with commas between them. Those that exist make the drawing on a card without a photo.
     pub icon: String,
     pub framing: Option<Framing>,
 }

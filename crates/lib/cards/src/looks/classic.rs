@@ -2,6 +2,7 @@
 
 use super::api::Layout;
 use super::block::{Block, Pen};
+use super::drawing::Hand;
 use super::faces::{Face, Faces, Role, Typesetter};
 use super::oklch::{Oklch, legible, oklch};
 use super::palette::{Palette, Seeds, Tone};
@@ -78,6 +79,7 @@ impl Style for Classic {
             Layout::Full => Padding { sides: MARGIN + 20.0, near: 48.0, far: 96.0 },
             Layout::Split => Padding { sides: MARGIN - 20.0, near: 68.0, far: 152.0 },
             Layout::Inset => Padding { sides: MARGIN - 10.0, near: 52.0, far: 172.0 },
+            Layout::Backdrop => Padding { sides: MARGIN, near: 120.0, far: 240.0 },
         }
     }
 
@@ -97,14 +99,18 @@ impl Style for Classic {
     fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb) {
         let [metal, ..] = tone.art;
         let radius = area.width.min(area.height) * 0.43;
-        // a wreath would praise whatever an icon shows or a slide lists
-        if matches!(sheet.words.emblem(), Some(Emblem::Icon(_) | Emblem::Step(_))) {
+        // a wreath would praise whatever a slide lists
+        if matches!(sheet.words.emblem(), Some(Emblem::Step(_))) {
             sheet.stroke(circle(centre(area), radius * 1.1), metal, 3.0);
             sheet.stroke(circle(centre(area), radius * 1.1 - 12.0), metal, 1.5);
         } else {
             laurel(sheet, centre(area), radius, metal);
         }
         (around(centre(area), radius * 1.3, radius * 0.85), legible(tone.stress, tone.ground, 4.6))
+    }
+
+    fn hand(&self) -> Hand {
+        Hand::StillLife
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {
@@ -157,6 +163,12 @@ impl Style for Classic {
                 };
                 sheet.fill(rectangle(seam), metal);
                 sheet.stroke(notched(plan.panel.inset(34.0), 26.0), metal, 2.5);
+            }
+            Layout::Backdrop => {
+                border(sheet, plan.panel.inset(48.0), tone);
+                sheet.write_alone(words, sheet.manner(tone));
+                rule(sheet, (centre(strip).0, strip.y + 42.0), metal);
+                return sheet.footer(Area { y: strip.y + 66.0, height: 88.0, ..strip }, tone);
             }
             Layout::Inset => {
                 border(sheet, sheet.safe.inset(36.0), tone);

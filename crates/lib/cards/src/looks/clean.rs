@@ -2,6 +2,7 @@
 
 use super::api::Layout;
 use super::block::{Block, Pen};
+use super::drawing::Hand;
 use super::faces::{Face, Faces, Role, Typesetter};
 use super::oklch::{legible, oklch};
 use super::palette::{Palette, Seeds, Tone};
@@ -82,6 +83,7 @@ impl Style for Clean {
             Layout::Full => Padding { sides: MARGIN + 44.0, near: 36.0, far: 76.0 },
             Layout::Split => Padding { sides: MARGIN + 24.0, near: 52.0, far: 156.0 },
             Layout::Inset => Padding { sides: MARGIN + 24.0, near: 64.0, far: 156.0 },
+            Layout::Backdrop => Padding { sides: MARGIN + 24.0, near: 100.0, far: 190.0 },
         }
     }
 
@@ -102,6 +104,10 @@ impl Style for Clean {
     fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb) {
         sheet.fill(rounded(area, if area.width > area.height { RADIUS } else { area.height }), tone.patch);
         (around(centre(area), area.width * 0.7, area.height * 0.47), tone.on_patch)
+    }
+
+    fn hand(&self) -> Hand {
+        Hand::Stickers(|sheet, area, tone| sheet.fill(circle(centre(area), area.height / 2.0), tone.patch))
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {
@@ -139,6 +145,10 @@ impl Style for Clean {
             Layout::Split => {
                 sheet.photo(plan, 0.0);
                 sheet.fill(rounded_off(plan), tone.ground);
+            }
+            Layout::Backdrop => {
+                sheet.write_alone(words, sheet.manner(tone));
+                return sheet.footer(around(centre(strip), strip.width, 80.0), tone);
             }
             Layout::Inset => {
                 let [bright, ..] = tone.art;

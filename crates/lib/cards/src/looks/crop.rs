@@ -66,6 +66,10 @@ impl<'a> Source<'a> {
         self.subject.has_people()
     }
 
+    pub fn is_cut_out(&self) -> bool {
+        self.subject.is_cut_out()
+    }
+
     pub fn is_upright(&self) -> bool {
         self.height > 1.1 * self.width
     }

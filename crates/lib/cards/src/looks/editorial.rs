@@ -2,6 +2,7 @@
 
 use super::api::Layout;
 use super::block::{Block, Pen};
+use super::drawing::Hand;
 use super::faces::{Face, Faces, Role, Typesetter};
 use super::oklch::{legible, oklch};
 use super::palette::{Palette, Seeds, Tone};
@@ -80,6 +81,7 @@ impl Style for Editorial {
             Layout::Full => Padding { sides: MARGIN + 20.0, near: 40.0, far: 116.0 },
             Layout::Split => Padding { sides: MARGIN, near: 52.0, far: 156.0 },
             Layout::Inset => Padding { sides: MARGIN, near: 60.0, far: 156.0 },
+            Layout::Backdrop => Padding { sides: MARGIN + 20.0, near: 100.0, far: 190.0 },
         }
     }
 
@@ -100,6 +102,10 @@ impl Style for Editorial {
         sheet.fill(rounded(area, radius), tone.patch);
         sheet.stroke(rounded(area.inset(area.height * 0.04), radius), mix(tone.patch, tone.on_patch, 0.45), 2.0);
         (around(centre(area), area.width * 0.68, area.height * 0.44), tone.on_patch)
+    }
+
+    fn hand(&self) -> Hand {
+        Hand::StillLife
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {
@@ -133,6 +139,11 @@ impl Style for Editorial {
                 Side::Top | Side::Bottom => Area { height: y + plan.frame.height * 0.2, ..card },
             };
             sheet.fill(rectangle(area), band);
+        }
+        if plan.layout == Layout::Backdrop {
+            sheet.stroke(rectangle(plan.panel.inset(40.0)), tone.ink, 2.0);
+            sheet.write_alone(words, sheet.manner(tone));
+            return sheet.footer(around(centre(strip), strip.width, 76.0), tone);
         }
         sheet.photo(plan, 0.0);
         if plan.layout == Layout::Full {

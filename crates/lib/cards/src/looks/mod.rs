@@ -5,11 +5,13 @@
 
 mod alone;
 mod api;
+mod backdrop;
 mod block;
 mod classic;
 mod clean;
 mod column;
 mod crop;
+mod drawing;
 mod editorial;
 mod faces;
 mod headline;
@@ -56,6 +58,9 @@ pub fn draw(card: &Card<'_>) -> Result<Drawn, Error> {
     let mut photo = None;
     if let Some(source) = card.photo.map(Source::new) {
         let (plan, next_layout) = plan::choose(&mut sheet, source, card.design);
+        if plan.layout == Layout::Backdrop {
+            sheet.lay_backdrop(&plan);
+        }
         style.with_photo(&mut sheet, &plan);
         next.layout = Some(next_layout);
         photo = Some(PhotoPlace {

@@ -1,7 +1,7 @@
 //! Colours by lightness, chroma and hue (Björn Ottosson's Oklab), so that one can change while the others stay.
 
 use crate::Rgb;
-use crate::color::{contrast, luminance};
+use crate::color::{contrast, linear, luminance};
 
 /// A colour with less chroma is a grey.
 const GREY: f32 = 0.03;
@@ -18,10 +18,7 @@ pub struct Oklch {
 
 impl Oklch {
     pub fn of(color: Rgb) -> Self {
-        let [red, green, blue] = color.map(|channel| match f32::from(channel) / 255.0 {
-            share @ ..=0.04045 => share / 12.92,
-            share => ((share + 0.055) / 1.055).powf(2.4),
-        });
+        let [red, green, blue] = linear(color);
         let long = (0.41222 * red + 0.53633 * green + 0.05145 * blue).cbrt();
         let medium = (0.2119 * red + 0.6807 * green + 0.1074 * blue).cbrt();
         let short = (0.0883 * red + 0.28172 * green + 0.62998 * blue).cbrt();
@@ -36,6 +33,11 @@ impl Oklch {
 
     pub fn rgb(self) -> Rgb {
         oklch(self.lightness, self.chroma, self.hue)
+    }
+
+    /// A yellow turns to olive when it is darkened.
+    pub fn turns_muddy(self) -> bool {
+        (72.0..125.0).contains(&self.hue)
     }
 
     pub fn is_grey(self) -> bool {

@@ -1,7 +1,8 @@
 //! Divides a card between its photo and its words. The layout follows the photo.
 
-use super::api::{Design, Layout};
-use super::crop::{Source, TALL_RATIO};
+use super::api::{Design, Framing, Layout};
+use super::crop::{Source, TALL_RATIO, part};
+use super::oklch::Oklch;
 use super::shapes::{between, centre};
 use super::sheet::Sheet;
 use super::style::Padding;
@@ -11,6 +12,13 @@ use crate::scene::Area;
 const FULL_SCALE_MAX: f32 = 1.9;
 const SPLIT_SCALE_MAX: f32 = 2.0;
 const INSET_SCALE_MAX: f32 = 1.75;
+const BACKDROP_SCALE_MAX: f32 = 3.2;
+/// A backdrop is often a photo's second use, so cards in turn show other parts of it.
+const BACKDROP_PARTS: [Framing; 3] = [
+    Framing { zoom: 1.0, centre: (0.5, 0.5) },
+    Framing { zoom: 1.25, centre: (0.3, 0.6) },
+    Framing { zoom: 1.25, centre: (0.7, 0.6) },
+];
 /// The share of a card's height that a panel on its photo may take.
 const PANEL_MAX: f32 = 0.42;
 /// The share of a card that a photo beside the words gets at least.
@@ -62,6 +70,12 @@ impl Plan<'_> {
         self.source.subject_in(self.image)
     }
 
+    /// The photo's mean colour where the panel lies.
+    pub fn behind_words(&self) -> Option<Oklch> {
+        let behind = self.source.picture.part(part(self.image, self.panel), 1, 1)?.into_rgb8();
+        Some(Oklch::of(behind.get_pixel_checked(0, 0)?.0))
+    }
+
     /// The words' own area, and the strip at the card's edge that holds the signature.
     pub fn divided(&self, padding: Padding) -> (Area, Area) {
         let Area { x, y, .. } = self.panel;
@@ -102,8 +116,8 @@ pub fn choose<'a>(sheet: &mut Sheet<'_>, source: Source<'a>, design: &Design) ->
     let inset = planner.inset();
     let mut full = planner.full();
     let mut split = planner.split();
-    // a tall photo is worth more at the card's width than whole
-    if source.width < TALL_RATIO * source.height && !planner.sheet.is_wide() {
+    // a tall photo of people is worth more at the card's width than with their legs
+    if source.has_people() && source.width < TALL_RATIO * source.height && !planner.sheet.is_wide() {
         planner.source = source.without_foot();
         full = full.or_else(|| planner.full());
         split = split.or_else(|| planner.split());
@@ -114,13 +128,18 @@ pub fn choose<'a>(sheet: &mut Sheet<'_>, source: Source<'a>, design: &Design) ->
     let wants_full = source.is_upright() != planner.sheet.is_wide() || design.variation.is_multiple_of(3);
     let usual =
         find(Layout::Full).filter(|_| wants_full).or(find(Layout::Split)).or(find(Layout::Full)).unwrap_or(inset);
-    let mut plan = design.layout.and_then(find).unwrap_or(usual);
+    let asked = match design.layout {
+        Some(Layout::Backdrop) => planner.backdrop(design.variation),
+        layout => layout.and_then(find),
+    };
+    let mut plan = asked.unwrap_or(usual);
     if let Some(framing) = design.framing {
         // the user has taken over, so their layout holds in every size
         planner.is_bound_to_subject = false;
         plan = match design.layout.filter(|layout| *layout != plan.layout) {
             Some(Layout::Full) => planner.full().unwrap_or(plan),
             Some(Layout::Split) => planner.split().unwrap_or(plan),
+            Some(Layout::Backdrop) => planner.backdrop(design.variation).unwrap_or(plan),
             _ => plan,
         };
         plan.image = source.as_chosen(plan.frame, framing);
@@ -252,6 +271,20 @@ impl<'a> Planner<'a, '_, '_> {
             self.need(Layout::Split, side, width, TIGHT).filter(|need| *need <= height_max)?;
             self.split_at(side, width)
         })
+    }
+
+    /// Words would lie on a face, and a cut-out leaves most of the card blank.
+    fn backdrop(&self, variation: u16) -> Option<Plan<'a>> {
+        let source = self.source;
+        let frame = self.sheet.area;
+        let is_unsuitable = source.has_people() || source.is_cut_out() || source.filling(frame) > BACKDROP_SCALE_MAX;
+        if is_unsuitable && self.is_bound_to_subject {
+            return None;
+        }
+        let framing = *BACKDROP_PARTS.get(usize::from(variation) % BACKDROP_PARTS.len())?;
+        let image = source.as_chosen(frame, framing);
+        let panel = self.sheet.safe;
+        Some(Plan { source, layout: Layout::Backdrop, side: Side::Bottom, panel, frame, clear: frame, image })
     }
 
     /// It suits every photo.

@@ -3,6 +3,7 @@
 use super::api::Layout;
 use super::block::{Block, Pen, Text};
 use super::column::Manner;
+use super::drawing::Hand;
 use super::faces::{Face, Faces, Role, Typesetter};
 use super::headline::Tape;
 use super::oklch::{legible, oklch};
@@ -94,6 +95,7 @@ impl Style for Poster {
             Layout::Full => Padding { sides: MARGIN + 24.0, near: 24.0, far: 72.0 },
             Layout::Split => Padding { sides: MARGIN, near: 104.0, far: 60.0 },
             Layout::Inset => Padding { sides: MARGIN + 24.0, near: 76.0, far: 130.0 },
+            Layout::Backdrop => Padding { sides: MARGIN + 10.0, near: 100.0, far: 220.0 },
         }
     }
 
@@ -120,8 +122,12 @@ impl Style for Poster {
 
     fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb) {
         let radius = area.width.min(area.height) / 2.0;
-        sheet.fill(star(centre(area), radius, radius * 0.87, 22), tone.patch);
+        burst(sheet, area, tone);
         (around(centre(area), radius * 1.42, radius * 0.95), tone.on_patch)
+    }
+
+    fn hand(&self) -> Hand {
+        Hand::Stickers(burst)
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {
@@ -170,6 +176,11 @@ impl Style for Poster {
                     );
                 }
             }
+            Layout::Backdrop => {
+                sheet.write_alone(words, sheet.manner(tone));
+                tape(sheet, centre(strip), SLANT, sheet.area.width);
+                sheet.swipe((sheet.area.width - 76.0, centre(strip).1 - 24.0), tone.inverted());
+            }
             Layout::Inset => {
                 let frame = plan.frame;
                 rays(sheet, centre(frame));
@@ -183,6 +194,11 @@ impl Style for Poster {
             }
         }
     }
+}
+
+fn burst(sheet: &mut Sheet<'_>, area: Area, tone: Tone) {
+    let radius = area.width.min(area.height) / 2.0;
+    sheet.fill(star(centre(area), radius, radius * 0.87, 22), tone.patch);
 }
 
 /// A halftone that grows towards the bottom.

@@ -3,11 +3,12 @@
 use image::{DynamicImage, Rgba, RgbaImage};
 use tiny_skia::{FillRule, FilterQuality, IntSize, Paint, Pattern, Pixmap, Rect, SpreadMode, Transform};
 
+use super::backdrop;
 use super::block::{Block, Mark, Pen, Text};
 use super::column::{Column, Manner, TEXT_BY_PHOTO};
 use super::crop::part;
 use super::faces::Typesetter;
-use super::oklch::{Oklch, oklch};
+use super::oklch::oklch;
 use super::palette::{Palette, Tone};
 use super::plan::{Plan, Side};
 use super::shapes::{Point, Shape, arrow, between, centre, circle, rectangle};
@@ -259,6 +260,14 @@ impl<'a> Sheet<'a> {
         }
     }
 
+    /// Covers the card with the darkened photo, and takes the tone that can be read on it.
+    pub fn lay_backdrop(&mut self, plan: &Plan<'_>) -> Option<()> {
+        self.tone = backdrop::tone(&self.palette, plan.behind_words()?);
+        let image = backdrop::toned(self.cropped(plan)?, self.tone);
+        self.canvas.image(&image, 0, 0, 0.0);
+        Some(())
+    }
+
     /// The photo within a shape, which may be turned.
     pub fn photo_within(&mut self, plan: &Plan<'_>, shape: Shape) -> Option<()> {
         let image = self.cropped(plan)?.into_rgba8();
@@ -276,8 +285,7 @@ impl<'a> Sheet<'a> {
 
     /// Fades a photo that is dark below its words into its own darkest shade, which it returns. On a pale one that would be haze.
     pub fn darken_below(&mut self, plan: &Plan<'_>) -> Option<Rgb> {
-        let behind = plan.source.picture.part(part(plan.image, plan.panel), 1, 1)?.into_rgb8();
-        let behind = Oklch::of(behind.get_pixel_checked(0, 0)?.0);
+        let behind = plan.behind_words()?;
         if plan.side != Side::Bottom || behind.lightness > FADE_LIGHTNESS_MAX {
             return None;
         }

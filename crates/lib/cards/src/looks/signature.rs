@@ -1,5 +1,6 @@
 //! Signs a card: with the logo where it can be read, and otherwise with the name.
 
+use image::imageops::crop_imm;
 use image::{Pixel as _, Rgba, RgbaImage};
 
 use super::block::{Block, Pen, Text};
@@ -8,6 +9,7 @@ use super::oklch::Oklch;
 use super::palette::Tone;
 use super::shapes::centre;
 use super::sheet::Sheet;
+use crate::color::contrast;
 use crate::scene::Area;
 use crate::{Picture, Rgb};
 
@@ -21,6 +23,8 @@ const WORDMARK_RATIO: f32 = 1.7;
 const SILHOUETTE_MIN: f32 = 0.8;
 /// The share of its outline that a logo may lose against the background.
 const LOSS_MAX: f32 = 0.08;
+const FAINT_CONTRAST: f32 = 1.8;
+const FAINT_SHARE: f32 = 0.75;
 /// The share of its box that a badge fills.
 const BADGE_MIN: f32 = 0.6;
 const NAME_SIZE: f32 = 34.0;
@@ -75,6 +79,20 @@ impl Edges {
     }
 }
 
+/// The mean stroke of the half that has the thinner one. A bold mark must not vouch for tiny lettering beside it.
+fn thinnest_stroke(image: &RgbaImage) -> f32 {
+    let half = image.width().div_ceil(2);
+    let stroke = |left| Edges::of(&crop_imm(image, left, 0, half, image.height()).to_image()).stroke();
+    stroke(0).min(stroke(image.width() - half))
+}
+
+/// Whether most of its ink is nearly the background's colour. A shadow along its outline doesn't make it legible.
+fn is_faint(image: &RgbaImage, ground: Rgb) -> bool {
+    let inks = || image.pixels().filter(|Rgba([.., alpha])| *alpha > 127);
+    let faint = inks().filter(|ink| contrast(ink.to_rgb().0, ground) < FAINT_CONTRAST);
+    faint.count() as f32 > FAINT_SHARE * inks().count() as f32
+}
+
 fn tinted(image: &RgbaImage, [red, green, blue]: Rgb) -> Picture {
     let mut image = image.clone();
     image.pixels_mut().for_each(|Rgba(pixel)| *pixel = [red, green, blue, pixel[3]]);
@@ -92,13 +110,13 @@ pub fn legible_logo(logo: &Picture, tone: Tone, slot: Area) -> Option<(Picture, 
     let image = logo.picture.image().as_rgba8()?;
     let edges = Edges::of(image);
     let is_large = width >= 0.6 * even.min(slot.height * ratio).min(slot.width);
-    if !is_large || edges.stroke() * width / (size.width as f32) < STROKE_MIN {
+    if !is_large || thinnest_stroke(image) * width / (size.width as f32) < STROKE_MIN {
         return None;
     }
     let area = Area::new(0.0, 0.0, width, width / ratio);
     // a badge is its own background
     let is_badge = edges.ink >= BADGE_MIN * (size.width * size.height) as f32 && edges.inner >= edges.outer;
-    if is_badge || logo.loss(tone.ground) <= LOSS_MAX {
+    if is_badge || (logo.loss(tone.ground) <= LOSS_MAX && !is_faint(image, tone.ground)) {
         return Some((logo.picture.clone(), area));
     }
     (edges.outer >= SILHOUETTE_MIN * (edges.outer + edges.inner)).then(|| (tinted(image, tone.ink), area))

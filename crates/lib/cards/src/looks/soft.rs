@@ -4,6 +4,7 @@ use tiny_skia::Transform;
 
 use super::api::Layout;
 use super::block::{Block, Pen};
+use super::drawing::Hand;
 use super::faces::{Face, Faces, Role, Typesetter};
 use super::oklch::{Oklch, legible, oklch};
 use super::palette::{Palette, Seeds, Tone};
@@ -94,6 +95,7 @@ impl Style for Soft {
             Layout::Full => Padding { sides: MARGIN + 44.0, near: 56.0, far: 88.0 },
             Layout::Split => Padding { sides: MARGIN - 12.0, near: 48.0, far: 156.0 },
             Layout::Inset => Padding { sides: MARGIN - 12.0, near: 56.0, far: 156.0 },
+            Layout::Backdrop => Padding { sides: MARGIN, near: 100.0, far: 250.0 },
         }
     }
 
@@ -134,6 +136,10 @@ impl Style for Soft {
         }
         sheet.fill(pebble(stone, 2.3, 0.035, 3), tone.patch);
         (around(centre(stone), stone.width * 0.72, stone.height * 0.48), tone.on_patch)
+    }
+
+    fn hand(&self) -> Hand {
+        Hand::Stickers(|sheet, area, Tone { art: [_, own, _], .. }| sheet.fill(pebble(area, 2.3, 0.035, 3), own))
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {
@@ -194,6 +200,13 @@ impl Style for Soft {
                 sheet.photo(plan, 0.0);
                 sheet.fill(wave(plan, -26.0, 18.0, 0.4), honey);
                 sheet.fill(wave(plan, -14.0, 12.0, 1.3), tone.ground);
+            }
+            Layout::Backdrop => {
+                let paper = sheet.palette.paper;
+                sheet.write_alone(words, sheet.manner(tone));
+                sheet.fill(hill(sheet.area, strip.y + 50.0, 22.0, 2.6), honey);
+                sheet.fill(hill(sheet.area, strip.y + 72.0, 16.0, 0.5), paper.ground);
+                return sheet.footer(between(strip.x, strip.y + 124.0, strip.right(), strip.y + 212.0), paper);
             }
             Layout::Inset => {
                 let frame = plan.frame;

@@ -2,6 +2,7 @@
 
 use super::api::{Layout, Look};
 use super::block::Block;
+use super::drawing::Hand;
 use super::faces::{Faces, Typesetter};
 use super::palette::{Palette, Tone};
 use super::plan::Plan;
@@ -36,10 +37,12 @@ pub trait Style {
     /// Draws a price, a figure or a slide's number as the card's picture. Returns where its text goes, and its colour.
     fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb);
 
+    fn hand(&self) -> Hand;
+
     /// Draws a card without a photo.
     fn plain(&self, sheet: &mut Sheet<'_>);
 
-    /// Draws a card with a photo.
+    /// Draws a card with a photo. A backdrop is there already.
     fn with_photo(&self, sheet: &mut Sheet<'_>, plan: &Plan<'_>);
 }
 

@@ -17,7 +17,7 @@ pub struct Words<'a> {
     pub headline: Option<Headline>,
     /// An inner slide's place among the points.
     pub step: Option<u32>,
-    icon: Option<Icon>,
+    icons: Vec<Icon>,
     pub is_quotation: bool,
     pub is_question: bool,
 }
@@ -25,7 +25,7 @@ pub struct Words<'a> {
 impl<'a> Words<'a> {
     pub fn new(card: &Card<'_>, mut content: Content<'a>, setter: &mut Typesetter, style: Headlines) -> Self {
         let slide = card.slide.filter(|_| card.template.id == "carousel_middle");
-        let step = slide.map(|slide| take_number(&mut content, slide.count).unwrap_or(slide.number.max(2) - 1));
+        let step = slide.map(|slide| content.take_number(slide.count).unwrap_or(slide.number.max(2) - 1));
         let is_short = |paragraphs: &[String]| paragraphs.concat().chars().count() <= LONE_TEXT_MAX;
         let lone_text = content.get("text").filter(|text| is_short(&text.paragraphs)).map(|text| ("text", text));
         let leading = content.get("headline").map(|headline| ("headline", headline)).or(lone_text);
@@ -34,10 +34,10 @@ impl<'a> Words<'a> {
         let last = leading.and_then(|(_, value)| value.paragraphs.last());
         let is_question = last.is_some_and(|last| last.ends_with(['?', '？', '؟']));
         let is_quotation = card.template.id == "quote";
-        // a list needs the room, and a quotation has its mark
-        let takes_icon = card.photo.is_none() && !is_quotation && content.get("items").is_none();
-        let icon = takes_icon.then(|| Icon::named(&card.design.icon)).flatten();
-        Self { content, headline, step, icon, is_quotation, is_question }
+        // a quotation has its mark
+        let takes_icon = card.photo.is_none() && !is_quotation;
+        let icons = if takes_icon { Icon::named(&card.design.icon) } else { Vec::new() };
+        Self { content, headline, step, icons, is_quotation, is_question }
     }
 
     /// Empty for the field that is set as the headline.
@@ -54,7 +54,8 @@ impl<'a> Words<'a> {
     pub fn emblem(&self) -> Option<Emblem<'_>> {
         let short = |id| self.field(id).first().map(String::as_str).filter(|text| text.chars().count() <= EMBLEM_MAX);
         let amount = short("price").map(Emblem::Price).or(short("figure").map(Emblem::Figure));
-        amount.or(self.icon.as_ref().map(Emblem::Icon)).or(self.step.map(Emblem::Step))
+        let drawing = (!self.icons.is_empty()).then_some(Emblem::Drawing(&self.icons));
+        amount.or(drawing).or(self.step.map(Emblem::Step))
     }
 }
 
@@ -64,13 +65,5 @@ pub enum Emblem<'a> {
     Price(&'a str),
     Figure(&'a str),
     Step(u32),
-    Icon(&'a Icon),
-}
-
-/// Takes "2." off the headline, since the card shows the number itself. A number above `count` is the day of a date.
-fn take_number(content: &mut Content<'_>, count: u32) -> Option<u32> {
-    let headline = content.0.iter_mut().find(|value| value.field.id == "headline")?.paragraphs.first_mut()?;
-    let (number, rest) = crate::points::numbered(headline).filter(|(number, _)| *number <= count)?;
-    *headline = rest.to_owned();
-    Some(number)
+    Drawing(&'a [Icon]),
 }

@@ -93,6 +93,14 @@ fn portrait(width: u32, height: u32, at: (f32, f32)) -> Photo {
     Photo { picture: Picture::decode(&file(image, ImageFormat::Png)).unwrap(), full_size: Some(Size { width, height }) }
 }
 
+/// Black, white and strong colours side by side, as the worst ground for words. The rest is `mostly`.
+fn stripes(mostly: Rgb) -> Photo {
+    let colors = [[0; 3], [255; 3], mostly, [40, 255, 60], mostly, [0, 60, 255], mostly];
+    let image = RgbImage::from_fn(400, 400, |x, y| image::Rgb(colors[(x + y) as usize / 24 % colors.len()]));
+    let picture = Picture::decode(&file(image, ImageFormat::Png)).unwrap();
+    Photo { picture, full_size: Some(Size { width: 1_600, height: 1_600 }) }
+}
+
 fn share_of(card: &Rendered, color: Rgb) -> f32 {
     let is_near = |pixel: &&Rgb| pixel.iter().zip(color).all(|(one, other)| one.abs_diff(other) <= 6);
     card.rgb.as_chunks::<3>().0.iter().filter(is_near).count() as f32 / (card.size.width * card.size.height) as f32
@@ -154,7 +162,7 @@ fn filled(random: &mut fastrand::Rng, look: Look, [headline, sentence, few]: [&s
     draft.brand.colors = (0..count).map(|_| color()).collect();
     draft.slide = template.id.starts_with("carousel").then(|| Slide { number: random.u32(1..=4), count: 4 });
     draft.design.variation = random.u16(..);
-    draft.design.icon = if random.bool() { "bread".to_owned() } else { String::new() };
+    draft.design.icon = if random.bool() { "bread, grains, oven".to_owned() } else { String::new() };
     draft.size = small(Size::ALL[random.usize(..Size::ALL.len())]);
     draft
 }
@@ -163,13 +171,17 @@ fn filled(random: &mut fastrand::Rng, look: Look, [headline, sentence, few]: [&s
 fn every_look_and_layout_shows_all_words_readably_in_any_script() {
     let mut random = fastrand::Rng::with_seed(61);
     let photos = [portrait(1_400, 2_000, (0.5, 0.3)), portrait(2_400, 1_600, (0.6, 0.4))];
+    let stripes = stripes([120; 3]);
     let mut seen = Vec::new();
     for look in Look::ALL {
-        for layout in [None, Some(Layout::Full), Some(Layout::Split), Some(Layout::Inset)] {
+        for layout in [None, Some(Layout::Full), Some(Layout::Split), Some(Layout::Inset), Some(Layout::Backdrop)] {
             for texts in TEXTS.iter().cycle().take(suite::size(1, 6) * TEXTS.len()) {
                 let mut draft = filled(&mut random, look, *texts);
                 draft.design.layout = layout;
-                draft.photo = layout.map(|_| photos[random.usize(..2)].clone());
+                draft.photo = layout.map(|layout| match layout {
+                    Layout::Backdrop => stripes.clone(),
+                    _ => photos[random.usize(..2)].clone(),
+                });
                 let drawn = draft.draw();
                 let layout = drawn.photo.map(|photo| photo.layout);
                 let about = format!("{look:?} {layout:?} {} {:?} {:?}", draft.template, draft.size, draft.brand.colors);
@@ -260,6 +272,25 @@ fn the_next_design_steps_through_the_layouts_and_always_differs() {
 }
 
 #[test]
+fn words_can_be_read_on_every_pixel_of_a_backdrop_and_never_lie_on_a_face() {
+    for look in Look::ALL {
+        for (variation, mostly) in [(0, [20; 3]), (1, [240; 3])] {
+            let mut draft = Draft { photo: Some(stripes(mostly)), ..Draft::new(look, "Closed on Monday") };
+            draft.design = Design { layout: Some(Layout::Backdrop), variation, ..Design::default() };
+            let worded = draft.draw().rendered;
+            draft.fields.clear();
+            let bare = draft.draw().rendered;
+            let ink = worded.texts.iter().find(|text| text.lines[0].to_lowercase().contains("closed")).unwrap();
+            let worst = pixels(&bare, ink.bounds).iter().map(|pixel| contrast(*pixel, ink.color)).fold(21.0, f32::min);
+            assert!(worst >= CONTRAST_MIN, "{look:?} {variation}: {worst}");
+
+            draft.photo = Some(portrait(1_600, 1_600, (0.5, 0.4)));
+            assert_ne!(draft.draw().photo.unwrap().layout, Layout::Backdrop, "{look:?}");
+        }
+    }
+}
+
+#[test]
 fn a_framing_moves_and_zooms_the_photo_but_leaves_no_gap() {
     let mut draft =
         Draft { photo: Some(portrait(1_600, 1_600, (0.5, 0.4))), ..Draft::new(Look::Clean, "Meet our baker") };
@@ -324,8 +355,9 @@ fn the_writer_chooses_the_stressed_words() {
 #[test]
 fn a_logo_with_hairlines_is_left_out_and_a_bold_one_replaces_the_name() {
     const INK: Rgb = [10, 10, 120];
-    let signed = |stroke: u32| {
+    let signed = |left: u32, right: u32| {
         let bars = RgbaImage::from_fn(1_200, 300, |x, _| {
+            let stroke = if x < 600 { left } else { right };
             Rgba([INK[0], INK[1], INK[2], if (x / stroke).is_multiple_of(2) { 255 } else { 0 }])
         });
         let mut draft = Draft::new(Look::Classic, "Closed on Monday");
@@ -335,8 +367,9 @@ fn a_logo_with_hairlines_is_left_out_and_a_bold_one_replaces_the_name() {
         let card = draft.draw().rendered;
         (share_of(&card, INK) > 0.001, card.texts.iter().any(|text| text.lines == ["KESTREL BAKERY"]))
     };
-    assert_eq!(signed(60), (true, false));
-    assert_eq!(signed(3), (false, true));
+    assert_eq!(signed(60, 60), (true, false));
+    assert_eq!(signed(3, 3), (false, true));
+    assert_eq!(signed(290, 8), (false, true), "a bold mark beside tiny lettering");
 }
 
 #[test]
@@ -355,13 +388,14 @@ fn a_brands_own_font_replaces_the_looks_and_a_missing_one_is_reported() {
 }
 
 #[test]
-fn the_first_icon_that_exists_is_drawn_and_other_names_change_nothing() {
+fn the_icons_that_exist_are_drawn_and_other_names_change_nothing() {
     let with = |icon: &str| {
         let mut draft = Draft::new(Look::Soft, "Walk first, bubbles later");
         draft.design.icon = icon.to_owned();
         draft.draw().rendered.rgb
     };
-    assert!(with("no-such-icon, Paw Print, dog") == with("paw-print"));
+    assert!(with("no-such-icon, Paw Print, dog, dog") == with("paw-print, dog"));
+    assert!(with("paw-print, dog") != with("paw-print"));
     assert!(with("paw-print") != with("dog"));
     let plain = with("");
     assert!(with("paw-print") != plain);
