@@ -59,6 +59,7 @@ pub fn suggest(home: &Page) -> Option<Look> {
     let business = of_business(&home.json_ld).map(|look| (look, BUSINESS));
     let palette = colours::of_site(std::slice::from_ref(home), &Manifest::default(), None);
     let palette: Vec<Rgb> = palette.iter().filter_map(|colour| colours::parse(colour)).collect();
+    let font = font.filter(|(look, _)| !palette.first().is_some_and(|main| Shade::of(*main).clashes_with(*look)));
     let votes = [font, business, of_colours(&palette).map(|look| (look, COLOURS))];
     let points = |look: Look| votes.iter().flatten().filter(|vote| vote.0 == look).map(|vote| vote.1).sum::<u8>();
     let eligible =
@@ -83,7 +84,7 @@ fn of_colours(palette: &[Rgb]) -> Option<Look> {
         Shade::Black | Shade::Dark if has(Shade::Gold) => Look::Classic,
         Shade::Black if has(Shade::Hot) => Look::Poster,
         Shade::Hot => Look::Poster,
-        Shade::Gentle => Look::Soft,
+        Shade::Gentle | Shade::Pink => Look::Soft,
         Shade::Blue => Look::Clean,
         Shade::Black | Shade::Dark | Shade::Other => Look::Editorial,
     })
@@ -98,6 +99,7 @@ enum Shade {
     Hot,
     /// Muted or pale.
     Gentle,
+    Pink,
     /// Or teal.
     Blue,
     Other,
@@ -114,7 +116,13 @@ impl Shade {
             _ if saturation < 0.35 || lightness > 0.7 => Self::Gentle,
             ..65.0 | 345.0.. if saturation > 0.65 && lightness > 0.38 => Self::Hot,
             170.0..250.0 => Self::Blue,
+            300.0..345.0 if lightness > 0.5 => Self::Pink,
             _ => Self::Other,
         }
+    }
+
+    /// Capitals don't make a sober site loud, and a serif doesn't make a bright one solemn.
+    fn clashes_with(self, look: Look) -> bool {
+        matches!((self, look), (Self::Dark | Self::Gentle, Look::Poster) | (Self::Hot | Self::Pink, Look::Classic))
     }
 }

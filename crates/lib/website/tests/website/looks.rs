@@ -33,8 +33,14 @@ fn the_font_outweighs_the_kind_of_business_which_outweighs_the_colours() {
     let red = ".btn{background:#e21}";
     assert_eq!(suggested(red, "WebSite"), Some(Look::Poster));
     assert_eq!(suggested(red, "Bakery"), Some(Look::Soft));
-    assert_eq!(suggested(&format!("{red} h1{{font-family:Mill,serif}}"), "Bakery"), Some(Look::Classic));
+    assert_eq!(suggested(&format!("{red} h1{{font-family:'Playfair Display'}}"), "Bakery"), Some(Look::Editorial));
     assert_eq!(suggested(".btn{background:#124} h1{color:#c9a227}", "WebSite"), Some(Look::Classic));
+}
+
+#[test]
+fn a_font_that_clashes_with_the_main_colour_is_ignored() {
+    assert_eq!(suggested(".btn{background:#601} h1{font-family:'Mill Condensed'}", "WebSite"), Some(Look::Editorial));
+    assert_eq!(suggested(".btn{background:#f49} h1{font-family:Mill,serif}", "WebSite"), Some(Look::Soft));
 }
 
 #[test]
