@@ -18,3 +18,5 @@ reply = Antwort Ihres Kunden
 reply-hint = Fügen Sie die ganze E-Mail oder den Chat ein. Sie prüfen jede Antwort vor dem Speichern.
 find = Antworten suchen
 found = Gefundene Antworten: { $count }. Prüfen Sie jede und erstellen Sie den Entwurf.
+reply-from = Antwort von { $name }
+left-over = Diese eingefügten Zeilen stehen in keiner Antwort. Kopieren Sie, was zu einer gehört.

@@ -72,3 +72,21 @@ still-draft = This is still a draft. Schedule it to publish it.
 sent-at = sent { $time }
 numbers-edited = The client edited the numbers in this reply, so nothing was recorded. Read it, and tick the numbers below.
 only-scheduled = Drafts appear here once they are scheduled or in a week’s plan.
+other-words = The message also says:
+unconfirmed = Its approvals don’t count yet. Check the answers below against these words, then save them.
+still-rejected = These posts were approved unchanged, so the earlier request for changes still stops them.
+other-reviews = The message also answers:
+rejection-stays = It stays stopped, even if you edit it, until the client approves a changed version or you lift the stop.
+lift = Lift the stop
+lift-hint = Do this only if the client’s objection is settled. It’s recorded under your name, and a post that is due may go out at once.
+lifted = Stop lifted
+came-too-late = This request came too late: the post is already published. Edit it or take it down.
+# $count (Number)
+count-stopped = Scheduled posts that won’t go out without the client’s approval: { $count }
+client-deleted = This client’s persona was deleted, so the post can’t be sent to them.
+# $name (String)
+lifted-by = Lifted by { $name }.
+lift-reason = Reason (optional)
+# $name (String)
+guest-is-client = The guest { $name } answers as this client
+guests-saved = Saved who answers as this client.

@@ -39,6 +39,13 @@ picture-missing = No preview is available for this file.
 # $label (String), $value (String)
 option = { $label }: { $value }
 not-shown = attached to the post, but not shown here
+not-rejected = The client hasn’t rejected this post, so there is nothing to lift.
+not-a-guest = Only a guest of this organisation can count as the client.
+# $network (String)
+stopped-rejected = The client rejected this post. Nothing was posted to { $network }. Send them a changed version, or lift the stop.
+# $network (String)
+stopped-awaited = The client’s approval is missing. Nothing was posted to { $network }.
+stays-behind = The client’s answer or required approval would stay behind. Ask an administrator to set up this persona in the organisation first.
 old-server = Update the team server first. This version would publish posts without the client’s approval.
 bad-period = Choose a last day on or after the first.
 # $limit (Number)
@@ -48,7 +55,7 @@ nothing-to-send = This client has no posts to approve in this period.
 no-frames = Videos show only their cover. Frames need ffmpeg and the video’s file.
 # $number (Number)
 lacks-picture = An image in post { $number } is missing, so the client won’t see it.
-reply-too-long = This text is too long. Paste only the client’s reply.
+reply-too-long = This text is over 500 KB. Paste only the client’s reply.
 reply-damaged = The reply’s code was cut or changed, so nothing was recorded. Paste the whole reply, or tick the numbers.
 reply-missing = This text has no code from the review page. If the client answered in their own words, tick the numbers.
 reply-unknown = This reply belongs to a review that isn’t in this workspace.

@@ -3,3 +3,7 @@ already-answered = This question already has an answer. Edit its draft instead.
 none-found = No new answers were found. Put each answer on a new line, with its question’s number (such as “1.”) in front.
 origin = Your answer
 bio = Bio
+# $limit (Number)
+too-long = This text has more than { $limit } characters. Paste only the part with the answers.
+# $name (String)
+other-business = This text quotes the questions for { $name }. Choose that persona, and paste it there.

@@ -20,3 +20,6 @@ reply-hint = Paste the whole email or chat. You check each answer before it’s 
 find = Find the answers
 # $count (Number)
 found = Answers found: { $count }. Check each, and create its draft.
+# $name (String)
+reply-from = Reply from { $name }
+left-over = These pasted lines are in no answer. Copy any that belong to one.

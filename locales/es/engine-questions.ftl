@@ -3,3 +3,5 @@ already-answered = Esta pregunta ya tiene respuesta. Edita su borrador.
 none-found = No se encontraron respuestas nuevas. Empieza cada una en otra línea con el número de su pregunta, como «1.»
 origin = Tu respuesta
 bio = Biografía
+too-long = Este texto tiene más de { $limit } caracteres. Pega solo la parte con las respuestas.
+other-business = Este texto cita las preguntas para { $name }. Elige esa identidad y pégalo allí.

@@ -18,3 +18,5 @@ reply = Respuesta de tu cliente
 reply-hint = Pega todo el correo o el chat. Revisarás cada respuesta antes de guardarla.
 find = Buscar las respuestas
 found = Respuestas encontradas: { $count }. Revisa cada una y crea su borrador.
+reply-from = Respuesta de { $name }
+left-over = Estas líneas pegadas no están en ninguna respuesta. Copia las que pertenezcan a alguna.

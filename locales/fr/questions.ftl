@@ -18,3 +18,5 @@ reply = Réponse de votre client
 reply-hint = Collez tout l’e-mail ou la discussion. Vous vérifiez chaque réponse avant de l’enregistrer.
 find = Trouver les réponses
 found = Réponses trouvées : { $count }. Vérifiez chacune et créez son brouillon.
+reply-from = Réponse de { $name }
+left-over = Ces lignes collées ne figurent dans aucune réponse. Copiez celles qui en font partie.

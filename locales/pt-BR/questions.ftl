@@ -18,3 +18,5 @@ reply = Resposta do seu cliente
 reply-hint = Cole todo o e-mail ou a conversa. Você confere cada resposta antes de salvar.
 find = Encontrar as respostas
 found = Respostas encontradas: { $count }. Confira cada uma e crie o rascunho.
+reply-from = Resposta de { $name }
+left-over = Estas linhas coladas não estão em nenhuma resposta. Copie as que pertencem a alguma.

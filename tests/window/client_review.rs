@@ -82,9 +82,12 @@ fn only_the_posts_that_the_client_approved_reach_bluesky() {
     let (input, email) = (Input::of_the_app(), format!("On Monday, Kim wrote:\n> {}", reply.replace('\n', "\n> ")));
     let _clipboard = input.copy("UTF8_STRING", email.as_bytes());
     input.press("ctrl+v");
-    window.see("Recorded the answer from Bakery.");
+    window.see("Its approvals don’t count yet.");
     window.see(COMMENT);
     inspect(&window, "client-answer");
+    assert_eq!(window.call("list_client_posts", &json!({}))[approved.as_str().unwrap()]["state"], "waiting");
+    by_id(&window, "client-save").click();
+    window.see("Recorded the answer from Bakery.");
     by_id(&window, "client-close").click();
 
     let stored = |post: &Value| window.call("get_post", &json!({ "post": post }))["post"].take();

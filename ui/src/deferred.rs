@@ -34,6 +34,7 @@ deferred! {
     contract::overdue::ListOverdue,
     contract::alarms::GetPhonePosts,
     contract::audiences::ListAudiences,
+    contract::client_reviews::ListClientStandings,
     contract::inbox::GetInboxSummary,
     contract::machine::GetMachines,
     contract::pictures::ListAvatars,

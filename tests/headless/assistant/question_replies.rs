@@ -26,6 +26,11 @@ const REPLIES: &[&str] = &[
     "Hello!\n\n{1}\n\n{2}\n\n{3}\n\nAda x",
     "> 1. {q1}\n> 2. {q2}\n> 3. {q3}\n\n1. {1}\n2. {2}\n3. {3}",
     "> 1. {q1}\n1. {1}\n> 2. {q2}\n2. {2}\n> 3. {q3}\n3. {3}",
+    "1. {1}\n-----\n2. {2}\n___\n3. {3}\n---\nThis email is confidential.",
+    "Here they come:\n\n{1}\n{2}\n{3}\n\nAda Lovelace | Baker\n0171 555 0199",
+    "1. {1}\n2. {2}\n3. {3}\nGesendet mit der Mail App",
+    "[11:00, 04/01/2027] Ada: 1. {1}\n2. {2}\n3. {3}\n[11:01, 04/01/2027] Ada: This message was deleted\n\
+     [16:20, 04/01/2027] Ada: We close early today.",
 ];
 
 struct Sent {
@@ -74,6 +79,10 @@ fn answers_are_found_however_they_were_quoted_and_saved_once() {
     assert!(wrong.is_empty(), "{wrong:#?}");
     assert_eq!(sent.read("1. no idea sorry, skip that one\n3. {3}"), ["", "", ANSWERS[2]]);
     assert_eq!(sent.read("1. Rye:\n1. Mix\n2. Wait\n2. {2}"), ["Rye:\n1. Mix\n2. Wait", ANSWERS[1], ""]);
+    let times = "Classes:\nMonday — 17:30\n[18:30] Yoga\nFrom: 9am";
+    let paragraphs = "A scale.\n\nIt was my grandmother’s.";
+    let form = format!("1. {times}\n2. {{2}}\n3. {paragraphs}\n\nAda Lovelace");
+    assert_eq!(sent.read(&form), [times, ANSWERS[1], paragraphs]);
     for unanswered in ["{m}\n\nSam’s studio", "Will do tomorrow!\n\n{>m}", "{1}\n\n{2}"] {
         assert_eq!(sent.read(unanswered), ["", "", ""], "{unanswered}");
     }
@@ -82,6 +91,18 @@ fn answers_are_found_however_they_were_quoted_and_saved_once() {
         sent.scene.ask("import_answers", json!({ "text": sent.reply(REPLIES[0]) }));
         assert_eq!((drafts(&sent.scene.laptop).len(), open(&sent.scene.laptop).len()), (3, 3));
     }
+}
+
+#[test]
+fn what_is_not_read_is_named() {
+    let sent = Sent::new();
+    let paste = |text: &str| sent.scene.laptop.call("import_answers", json!({ "text": text, "preview": true }));
+    let found = paste(&sent.reply("Hi!\n1. no idea\n2. {2}\n3. {3}\n\nAda Lovelace\n\n{>m}")).unwrap();
+    assert_eq!(found[1]["left_over"], json!(["no idea", "Hi!", "Ada Lovelace"]));
+    assert!(paste(&"1. Rye\n".repeat(8_000)).unwrap_err().message.contains("50,000"));
+    let other = sent.scene.persona("Old Bakery", &[]);
+    let refused = sent.scene.laptop.call("import_answers", json!({ "persona": other, "text": sent.reply(REPLIES[0]) }));
+    assert!(refused.unwrap_err().message.contains("questions for Bakery"));
 }
 
 #[test]

@@ -1,9 +1,9 @@
 //! A client's approval: the files, the reply, and what may go out.
 
+mod replies;
+
 use std::time::{Duration, Instant};
 
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
 use testkit::{TeamServer, picture};
 
@@ -74,23 +74,6 @@ fn page(sent: &Value) -> String {
     std::fs::read_to_string(sent["path"].as_str().unwrap()).unwrap()
 }
 
-/// What the page writes for two posts, with a comment on the second. One has 1, which approves, and the other 2.
-fn reply(sent: &Value, second: u32, [one, two]: [u32; 2], comment: &str) -> String {
-    let key: u32 = page(sent).split("data-review=\"").nth(1).unwrap().split('"').next().unwrap().parse().unwrap();
-    let hex = format!("{key:08x}{second:08x}02{:x}", one * 4 + two);
-    let sum = hex.chars().fold(1, |sum, digit| (sum * 31 + digit.to_digit(16).unwrap()) % 65_521);
-    let letter = |digit: char| char::from(b"BCDFGHJKLMNPQRST"[digit.to_digit(16).unwrap() as usize]);
-    let (yes, no) = if one == 1 { (1, 2) } else { (2, 1) };
-    format!(
-        "Harbour\nApproved: {yes}\nChanges requested: {no}\n[#2] “{comment}”\n[REF1-{}]",
-        String::from_iter(format!("{hex}{sum:04x}").chars().map(letter))
-    )
-}
-
-fn wrapped(text: &str, width: usize, between: &str) -> String {
-    Vec::from_iter(Vec::from_iter(text.chars()).chunks(width).map(String::from_iter)).join(between)
-}
-
 #[test]
 fn only_what_the_client_approved_goes_out() {
     let (_folder, _ground, clock, app) = ada::start();
@@ -127,7 +110,9 @@ fn only_what_the_client_approved_goes_out() {
     let required = gym.require();
     assert_eq!(gym.delivery(&others), "scheduled");
     ask(&app, "undo", json!({ "undo": required["undo"] }));
-    let mistake = cafe.tick(&sent, "approved", &[2]);
+    cafe.tick(&sent, "approved", &[2]);
+    assert_eq!(cafe.state(&refused), "changes_requested");
+    let mistake = ask(&app, "lift_client_stop", json!({ "post": refused }));
     app.wait_for_publisher();
     assert_eq!([gym.delivery(&others), cafe.delivery(&refused)], ["handed"; 2]);
     ask(&app, "undo", json!({ "undo": mistake["undo"] }));
@@ -196,57 +181,6 @@ fn the_command_line_says_why_it_did_not_publish() {
     let post = ask(&laptop, "create_post", json!({ "draft": cafe.draft("Rye") }))["post"].take();
     let done = ask(&laptop, "publish_now", json!({ "post": post, "read": 1 }));
     assert!(done["warning"].as_str().unwrap().contains("approv"), "{done}");
-}
-
-#[test]
-fn a_reply_survives_email_and_chat_and_damage_approves_nothing() {
-    let (_folder, _ground, _clock, app) = ada::start();
-    let cafe = Client::new(&app, "Harbour");
-    let [_, second] = cafe.posts();
-    let (sent, comment) = (cafe.export(), "Größer, <b>bitte</b> & a=3D “so” 🥖");
-    let (text, older) = (reply(&sent, 200, [1, 2], comment), reply(&sent, 100, [2, 1], "Old"));
-    let escape =
-        |byte: u8| if byte.is_ascii_alphanumeric() { char::from(byte).to_string() } else { format!("={byte:02X}") };
-    let (words, code) = text.rsplit_once('\n').unwrap();
-    let paste = |text: &str| app.call("import_review", json!({ "reply": text }));
-    let answers = |done: &Value| [0, 1].map(|n| done["review"]["posts"][n]["approved"].clone());
-    for form in [
-        format!("Hi!\r\n{text}\r\n\r\nSent from my phone"),
-        format!("> > {}\n> > {}", words.replace([' ', '\n'], " \r\n>\r\n> > "), wrapped(code, 3, "\n> > ")),
-        format!("{text}\n\nOn Monday, Kim wrote:\n> {}", older.replace('\n', "\n> ")),
-        text.replace('\n', "\n\u{200e}[1/4/27, 7:02\u{202f}PM] Kim: ").replace(' ', "\u{a0}"),
-        format!("{words} {}", wrapped(&code.to_lowercase().replace('-', "–"), 4, "\u{200b}")),
-        wrapped(&String::from_iter(text.bytes().map(escape)), 75, "=\r\n"),
-        format!("Content-Transfer-Encoding: base64\r\n\r\n{}\r\n--end--", wrapped(&BASE64.encode(&text), 76, "\r\n")),
-        format!(
-            "<div>{}</div>",
-            text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&#62;").replace('\n', "<br>")
-        ),
-    ] {
-        let done = paste(&form).expect(&form);
-        assert_eq!(answers(&done), [true, false], "{form}");
-        assert_eq!(done["review"]["posts"][1]["comment"], comment, "{form}");
-        assert_eq!(paste(&form).unwrap()["undo"], Value::Null, "{form}");
-        ask(&app, "undo", json!({ "undo": done["undo"] }));
-        assert_eq!(cafe.state(&second), "waiting");
-    }
-    for bad in ["All fine except 2".to_owned(), format!("{code:.20}\n> {older}"), text.repeat(9_000)] {
-        assert_eq!(paste(&bad).unwrap_err().code, "bad_request");
-    }
-    for (from, to) in [("requested: 2", "requested: 1, 2"), ("Approved: 1", ""), ("Approved: 1", "Approved: none")] {
-        assert!(paste(&text.replace(from, to)).unwrap_err().message.contains("edited"), "{to}");
-    }
-    // whichever sign is lost or replaced, the reply is refused or means the same
-    let signs = Vec::from_iter(text.chars());
-    for (at, new) in (0..signs.len()).flat_map(|at| ["", "H", "=\n", "é"].map(|new| (at, new))) {
-        let damaged = String::from_iter(&signs[..at]) + new + &String::from_iter(&signs[at + 1..]);
-        match paste(&damaged) {
-            Ok(done) => assert_eq!(answers(&done), [true, false], "{damaged}"),
-            Err(error) => assert_eq!(error.code, "bad_request", "{damaged}"),
-        }
-    }
-    paste(&older).unwrap();
-    assert_eq!(cafe.state(&second), "changes_requested");
 }
 
 #[test]

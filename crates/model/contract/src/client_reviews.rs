@@ -9,6 +9,7 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use crate::program::Language;
+use crate::{Access, Command};
 
 /// A persona's unpublished posts and planned drafts in a period, which `export_review` can send.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -84,7 +85,7 @@ pub struct ExportedReview {
     pub warnings: Vec<String>,
 }
 
-/// Records a client's answers as reported by you. Give the `reply` that the page made, or a `review` and its posts' numbers.
+/// [`RecordReview`] with the fields of version 0.5.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ImportReview {
@@ -102,6 +103,62 @@ pub struct ImportedReview {
     pub review: SentReview,
     /// `None` if nothing was new.
     pub undo: Option<u64>,
+}
+
+impl Command for ImportReview {
+    type Reply = ImportedReview;
+    const NAME: &'static str = RecordReview::NAME;
+    const ACCESS: Access = RecordReview::ACCESS;
+}
+
+/// Records a client's answers as reported by you. Give the `reply` that the page made, or a `review` and its posts' numbers.
+/// If the reply comes with other words, its approvals count only once you repeat it with `confirmed`.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct RecordReview {
+    /// An email or chat that contains one or more replies, of at most 500,000 bytes.
+    pub reply: String,
+    pub review: Option<DocumentId>,
+    pub approved: Vec<u32>,
+    pub changes_requested: Vec<u32>,
+    /// Removes their answers.
+    pub unanswered: Vec<u32>,
+    /// You have read the reply's `other_words`. With `review`, this confirms only that review, and the numbers correct it.
+    pub confirmed: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct RecordedReview {
+    /// The review that was named, or else the one with the latest reply.
+    pub review: SentReview,
+    /// The other reviews that the text answers.
+    pub other_reviews: Vec<SentReview>,
+    /// The text's lines that aren't part of a recorded answer.
+    pub other_words: Vec<String>,
+    /// The approvals that don't count until they are `confirmed`. Each review lists only those posts.
+    pub unconfirmed: Vec<SentReview>,
+    /// Posts that were approved now, but that a request for changes still stops.
+    pub still_rejected: Vec<ClientPost>,
+    /// The first of `undo_steps`. `None` if nothing was new.
+    pub undo: Option<u64>,
+    /// One for each review that changed. To take all back, pass each to `undo`, in this order.
+    pub undo_steps: Vec<u64>,
+}
+
+impl From<SentReview> for RecordedReview {
+    fn from(review: SentReview) -> Self {
+        Self {
+            review,
+            other_reviews: Vec::new(),
+            other_words: Vec::new(),
+            unconfirmed: Vec::new(),
+            still_rejected: Vec::new(),
+            undo: None,
+            undo_steps: Vec::new(),
+        }
+    }
 }
 
 /// The latest 30 reviews that were sent to clients, newest first.
@@ -134,7 +191,7 @@ pub struct SentPost {
     pub lapsed: bool,
 }
 
-/// The unpublished posts that were sent to a client or need a client's approval.
+/// [`ListClientStandings`] with the fields of version 0.5.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ListClientPosts {
@@ -143,6 +200,42 @@ pub struct ListClientPosts {
 }
 
 pub type ClientPosts = BTreeMap<PostId, ClientPost>;
+
+impl Command for ListClientPosts {
+    type Reply = ClientPosts;
+    const NAME: &'static str = ListClientStandings::NAME;
+    const ACCESS: Access = ListClientStandings::ACCESS;
+}
+
+/// The unpublished posts that were sent to a client or that a client stops, and those that a client rejected too late.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ListClientStandings {
+    /// Only this one.
+    pub post: Option<PostId>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ClientStanding {
+    #[serde(flatten)]
+    pub summary: ClientPost,
+    /// The request for changes was recorded after the post went out.
+    pub too_late: bool,
+    /// The client's persona was deleted, so nothing can be sent to them.
+    pub client_deleted: bool,
+    /// The name of the user who lifted the client's stop.
+    pub lifted_by: Option<String>,
+    /// May be empty.
+    pub lift_reason: String,
+}
+
+impl From<ClientPost> for ClientStanding {
+    fn from(summary: ClientPost) -> Self {
+        Self { summary, too_late: false, client_deleted: false, lifted_by: None, lift_reason: String::new() }
+    }
+}
 
 /// Sets whether a persona's posts wait for the client's approval. This includes those that are already scheduled.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

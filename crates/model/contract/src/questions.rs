@@ -61,6 +61,9 @@ pub struct Answer {
     pub post: Option<PostId>,
     /// To take it back, pass each to `undo`, in this order.
     pub undo: Vec<u64>,
+    /// The last answer of `import_answers` lists the pasted lines that are in no answer.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub left_over: Vec<String>,
 }
 
 /// Replaces a question with another. It isn't asked again.

@@ -253,10 +253,13 @@ macro_rules! commands {
             metrics_import::UndoMetricsImport => metrics_import::MetricsImportUndone, "undo_metrics_import", Writes[Metrics];
             client_reviews::PreviewReview => client_reviews::ReviewPreview, "preview_review", Reads[Personas, Posts, Documents];
             client_reviews::ExportReview => client_reviews::ExportedReview, "export_review", Writes[Posts, Jobs, Documents];
-            client_reviews::ImportReview => client_reviews::ImportedReview, "import_review", Writes[Posts, Jobs, Documents];
+            client_reviews::RecordReview => client_reviews::RecordedReview, "import_review", Writes[Posts, Jobs, Documents];
             client_reviews::ListClientReviews => client_reviews::SentReviews, "list_client_reviews", Reads[Personas, Posts, Documents];
-            client_reviews::ListClientPosts => client_reviews::ClientPosts, "list_client_posts", Reads[Personas, Posts, Documents];
+            client_reviews::ListClientStandings => std::collections::BTreeMap<domain::id::PostId, client_reviews::ClientStanding>, "list_client_posts", Reads[Personas, Posts, Documents];
             client_reviews::RequireClientApproval => program::Saved, "require_client_approval", Writes[Posts, Jobs, Documents];
+            client_stops::LiftClientStop => program::Saved, "lift_client_stop", Writes[Posts, Jobs, Documents];
+            client_stops::NameClientGuests => program::Saved, "name_client_guests", Writes[Posts, Jobs, Documents];
+            client_stops::GetClientGuests => client_stops::GuestChoices, "get_client_guests", Reads[Team, Documents];
             reports::ExportReport => reports::ExportedReport, "export_report", Reads[];
             reports::PreviewReport => reports::ReportPreview, "preview_report", Reads[Program, Metrics, Accounts, Personas, Documents];
             reports::OpenReport => (), "open_report", Reads[];
@@ -568,6 +571,7 @@ macro_rules! commands {
             white_label::RevokeClientLink => (), "revoke_client_link", Writes[Team];
             phone::GetPhoneLink => phone::PhoneLink, "get_phone_link", Reads[];
             guests::AddGuest => guests::Guest, "add_guest", Writes[Team];
+            guests::GetServerEmail => guests::ServerEmail, "get_server_email", Reads[];
             guests::ListGuests => Vec<guests::Guest>, "list_guests", Reads[Team];
             guests::ListGuestLinks => guests::GuestLinks, "list_guest_links", Reads[Team, Posts];
             guests::AskGuest => (), "ask_guest", Writes[Team];

@@ -3,18 +3,20 @@
 use std::collections::BTreeMap;
 
 use contract::client_reviews::{
-    ImportReview, ImportedReview, ListClientPosts, ListClientReviews, SentPost, SentReview,
+    ListClientReviews, ListClientStandings, RecordReview, RecordedReview, SentPost, SentReview,
 };
 use domain::id::DocumentId;
 use domain::post::PostStatus;
 use yew::prelude::*;
 
+use super::pasted::Pasted;
+use super::stop::{comment, is_rejected};
 use super::title;
 use crate::backend::{use_action, use_query};
 use crate::components::{
     Button, Dialog, Empty, Field, Icon, Look, Segmented, Select, Skeleton, TextArea, thumbnail_of, view,
 };
-use crate::frame::context::{Undoable, use_frame};
+use crate::frame::context::use_frame;
 use crate::i18n::Texts;
 
 /// Text that grows by so many bytes at once was pasted.
@@ -22,12 +24,6 @@ const PASTED_FROM: usize = 20;
 
 /// Answers by number that aren't saved yet. They are saved together, so that "all except 3" never lets 3 go.
 type Ticks = BTreeMap<u32, Option<bool>>;
-
-impl Undoable for ImportedReview {
-    fn undo(&self) -> Option<u64> {
-        self.undo
-    }
-}
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -41,8 +37,13 @@ pub fn AnswerDialog(props: &Props) -> Html {
     let t = texts.client_review;
     let (reviews, action) = (use_query(ListClientReviews {}), use_action());
     let (chosen, reply, ticks) = (use_state_eq(|| props.review), use_state_eq(String::new), use_state_eq(Ticks::new));
-    let (open, redraw) = (use_query(ListClientPosts::default()).data.unwrap_or_default(), use_force_update());
-    let all = reviews.data.clone().unwrap_or_default();
+    let (open, redraw) = (use_query(ListClientStandings::default()).data.unwrap_or_default(), use_force_update());
+    let pasted = use_state_eq(Pasted::default);
+    let mut all = reviews.data.as_deref().cloned().unwrap_or_default();
+    // a reply may answer an older review, or another persona's
+    let unlisted: Vec<_> =
+        pasted.reviews.iter().filter(|one| all.iter().all(|listed| listed.id != one.id)).cloned().collect();
+    all.extend(unlisted);
     let review = all.iter().find(|one| Some(one.id) == *chosen).or(all.first());
     let choose = {
         let (chosen, ticks) = (chosen.setter(), ticks.setter());
@@ -53,14 +54,20 @@ pub fn AnswerDialog(props: &Props) -> Html {
     };
     let record = {
         let (action, choose, reply) = (action.clone(), choose.clone(), reply.setter());
-        Callback::from(move |request: ImportReview| {
+        let pasted = pasted.clone();
+        Callback::from(move |request: RecordReview| {
             let (toaster, choose, reply) = (toaster.clone(), choose.clone(), reply.clone());
-            action.run(request, move |done: ImportedReview| {
-                toaster.done(
-                    if done.undo.is_some() { t.recorded(&done.review.client) } else { t.nothing_new().to_owned() },
-                    &done,
-                );
-                choose.emit(Some(done.review.id));
+            let pasted = pasted.clone();
+            let new_text = request.review.is_none().then(|| request.reply.clone());
+            action.run(request, move |done: RecordedReview| {
+                let now = new_text.map_or_else(|| (*pasted).clone().after(&done), |text| Pasted::new(text, &done));
+                if done.unconfirmed.is_empty() && done.undo.is_some() {
+                    toaster.done_in_steps(t.recorded(&done.review.client), &done.undo_steps);
+                } else if done.unconfirmed.is_empty() && done.still_rejected.is_empty() {
+                    toaster.say(t.nothing_new());
+                }
+                choose.emit(now.next_unconfirmed().or(Some(done.review.id)));
+                pasted.set(now);
                 reply.set(String::new());
             });
         })
@@ -69,30 +76,26 @@ pub fn AnswerDialog(props: &Props) -> Html {
         let (reply, record) = (reply.clone(), record.clone());
         Callback::from(move |text: String| {
             if text.len() >= reply.len() + PASTED_FROM {
-                record.emit(ImportReview { reply: text.clone(), ..ImportReview::default() });
+                record.emit(with_reply(&text));
             }
             reply.set(text);
         })
     };
-    let numbers = |answer: Option<bool>| -> Vec<u32> {
-        ticks.iter().filter(|(_, one)| **one == answer).map(|(number, _)| *number).collect()
+    let held = review.map_or(&[][..], |review| pasted.unconfirmed(review.id));
+    let request = match review.filter(|_| !ticks.is_empty() || !held.is_empty()) {
+        Some(review) => with_numbers(review.id, &ticks, &pasted),
+        None => with_reply(&reply),
     };
-    let request = ImportReview {
-        reply: if ticks.is_empty() { (*reply).clone() } else { String::new() },
-        review: review.map(|review| review.id).filter(|_| !ticks.is_empty()),
-        approved: numbers(Some(true)),
-        changes_requested: numbers(Some(false)),
-        unanswered: numbers(None),
-    };
-    let (is_changed, close) = (request != ImportReview::default(), props.onclose.reform(|_: MouseEvent| ()));
+    let is_changed = request != RecordReview::default() || pasted.next_unconfirmed().is_some();
+    let close = props.onclose.reform(|_: MouseEvent| ());
     let footer = html! {
         <>
             <span class="grow sm muted">{ t.as_reported() }</span>
             <Button id="client-close" onclick={close}>{ if is_changed { texts.frame.cancel() } else { texts.frame.done() } }</Button>
-            <Button id="client-save" look={Look::Go} disabled={!is_changed} busy={action.is_busy()} onclick={record.reform(move |_: MouseEvent| request.clone())}>{ t.save() }</Button>
+            <Button id="client-save" look={Look::Go} disabled={request == RecordReview::default()} busy={action.is_busy()} onclick={record.reform(move |_: MouseEvent| request.clone())}>{ t.save() }</Button>
         </>
     };
-    let due = |post: &SentPost| open.get(&post.post).and_then(|one| one.due_at);
+    let due = |post: &SentPost| open.get(&post.post).and_then(|one| one.summary.due_at);
     let name = |review: &SentReview| {
         let days = || review.posts.iter().filter_map(due).map(|at| clock.local(at).date());
         let period = days().min().zip(days().max()).map(|(first, last)| texts.time.days(first, last));
@@ -115,10 +118,12 @@ pub fn AnswerDialog(props: &Props) -> Html {
         _ => AttrValue::from(error.message.clone()),
     });
     let by_number = |review: &SentReview| {
+        let posts =
+            || review.posts.iter().map(|post| held.iter().find(|one| one.number == post.number).unwrap_or(post));
+        let is_stopped =
+            |post: &SentPost| open.get(&post.post).is_some_and(|one| is_rejected(one) && one.summary.stopped);
         let mut rest = (*ticks).clone();
-        rest.extend(
-            review.posts.iter().filter(|post| answer(post, &ticks).is_none()).map(|post| (post.number, Some(true))),
-        );
+        rest.extend(posts().filter(|post| answer(post, &ticks).is_none()).map(|post| (post.number, Some(true))));
         let disabled = rest == *ticks;
         html! {
             <>
@@ -128,7 +133,7 @@ pub fn AnswerDialog(props: &Props) -> Html {
                         <Button id="client-all" icon={Icon::Check} {disabled} onclick={ticks.setter().to_callback().reform(move |_: MouseEvent| rest.clone())}>{ t.approve_rest() }</Button>
                     </div>
                 </Field>
-                <div class="client-posts">{ for review.posts.iter().map(|post| row(post, about(post), &ticks, texts)) }</div>
+                <div class="client-posts">{ for posts().map(|post| row(post, about(post), is_stopped(post), &ticks, texts)) }</div>
             </>
         }
     };
@@ -138,17 +143,41 @@ pub fn AnswerDialog(props: &Props) -> Html {
                 <Field id="client-reply" label={t.paste()} error={error.clone()}>
                     <TextArea id="client-reply" rows={2} placeholder={t.paste_hint()} wrong={error.is_some()} value={(*reply).clone()} {oninput} />
                 </Field>
+                { pasted.words(texts) }
+                { pasted.rejections(&open, texts) }
+                { pasted.other_reviews(review.map(|review| review.id), name, &choose, texts) }
                 { view(&reviews, html! { <Skeleton /> }, |_| review.map_or_else(|| html! { <Empty icon={Icon::Thumb} title={t.none_sent()} /> }, by_number)) }
             </div>
         </Dialog>
     }
 }
 
+fn with_reply(text: &str) -> RecordReview {
+    let mut request = RecordReview::default();
+    text.clone_into(&mut request.reply);
+    request
+}
+
+/// Saving also confirms the pasted approvals that the rows show.
+fn with_numbers(review: DocumentId, ticks: &Ticks, pasted: &Pasted) -> RecordReview {
+    let numbers = |answer: Option<bool>| -> Vec<u32> {
+        ticks.iter().filter(|(_, one)| **one == answer).map(|(number, _)| *number).collect()
+    };
+    let confirmed = pasted.has_words_for(review);
+    let mut request = with_reply(if confirmed { &pasted.text } else { "" });
+    request.confirmed = confirmed;
+    request.review = Some(review);
+    request.approved = numbers(Some(true));
+    request.changes_requested = numbers(Some(false));
+    request.unanswered = numbers(None);
+    request
+}
+
 fn answer(post: &SentPost, ticks: &Ticks) -> Option<bool> {
     ticks.get(&post.number).copied().unwrap_or(post.approved)
 }
 
-fn row(post: &SentPost, about: Html, ticks: &UseStateHandle<Ticks>, texts: &'static Texts) -> Html {
+fn row(post: &SentPost, about: Html, is_stopped: bool, ticks: &UseStateHandle<Ticks>, texts: &'static Texts) -> Html {
     let (t, number, ticks) = (texts.client_review, post.number, ticks.clone());
     let options: Vec<(AttrValue, AttrValue)> =
         [("true", t.approved()), ("false", t.changes()), ("open", t.unanswered())]
@@ -163,6 +192,7 @@ fn row(post: &SentPost, about: Html, ticks: &UseStateHandle<Ticks>, texts: &'sta
     let warning = match (post.status, post.approved) {
         (PostStatus::Published, Some(false)) => Some(t.already_out()),
         (PostStatus::Published, _) => None,
+        (_, Some(true)) if is_stopped => Some(t.rejection_stays()),
         _ if post.lapsed => Some(t.lapsed()),
         (PostStatus::Missed, Some(true)) => Some(t.too_late()),
         (PostStatus::Draft, Some(true)) => Some(t.still_draft()),
@@ -175,7 +205,7 @@ fn row(post: &SentPost, about: Html, ticks: &UseStateHandle<Ticks>, texts: &'sta
                 { about }
                 <Segmented label={format!("{number}. {}", post.title)} {options} value={value.clone()} {onchange} />
             </div>
-            if !post.comment.is_empty() { <p class="client-comment" dir="auto">{ &post.comment }</p> }
+            { comment(&post.comment) }
             if let Some(warning) = warning { <p class="sm client-warning">{ warning }</p> }
         </div>
     }

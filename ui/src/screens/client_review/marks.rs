@@ -1,17 +1,30 @@
 //! Shows on a post where it stands with the client.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use contract::client_reviews::{ClientPosts, ListClientPosts};
+use contract::client_reviews::{ClientStanding, ListClientStandings};
 use domain::document::client_decisions::ClientState;
 use domain::id::{PersonaId, PostId};
 use yew::prelude::*;
 
+use super::stop::{Lift, comment, consequence, is_rejected};
 use super::{Task, use_dialogs};
 use crate::backend::{use_query, use_query_if};
 use crate::components::{Button, Glyph, Icon};
 use crate::frame::context::use_frame;
 use crate::i18n::{Texts, use_texts};
+
+pub(super) type Standings = BTreeMap<PostId, ClientStanding>;
+
+/// Where one post stands, if a client has a say in it. `None` asks nothing.
+#[hook]
+pub fn use_client_standing(post: Option<PostId>) -> Option<ClientStanding> {
+    let mut request = ListClientStandings::default();
+    request.post = post;
+    let posts = use_query_if(post.map(|_| request)).data.unwrap_or_default();
+    posts.get(&post?).cloned()
+}
 
 fn look(state: ClientState, texts: &'static Texts) -> (&'static str, Icon, &'static str) {
     let t = texts.client_review;
@@ -20,6 +33,7 @@ fn look(state: ClientState, texts: &'static Texts) -> (&'static str, Icon, &'sta
         ClientState::Approved => ("published", Icon::Thumb, t.client_approved()),
         ClientState::ChangesRequested => ("changes_requested", Icon::Comment, t.wants_changes()),
         ClientState::Edited => ("in_review", Icon::Refresh, t.ask_again()),
+        ClientState::Lifted => ("in_review", Icon::Check, t.lifted()),
         _ => ("in_review", Icon::EyeOff, t.not_sent()),
     }
 }
@@ -32,7 +46,7 @@ pub(super) fn badge(state: ClientState, texts: &'static Texts) -> Html {
 /// The marks of all posts, from one query.
 #[derive(Clone)]
 pub struct ClientMarks {
-    posts: Rc<ClientPosts>,
+    posts: Rc<Standings>,
     texts: &'static Texts,
 }
 
@@ -44,24 +58,35 @@ impl PartialEq for ClientMarks {
 
 impl ClientMarks {
     pub fn badge(&self, post: PostId) -> Html {
-        self.posts.get(&post).map(|one| badge(one.state, self.texts)).unwrap_or_default()
+        self.posts.get(&post).map(|one| badge(one.summary.state, self.texts)).unwrap_or_default()
     }
 
     /// How many of a persona's posts lack the client's approval.
     pub fn open(&self, persona: PersonaId) -> u32 {
-        self.posts.values().map(|one| u32::from(one.persona == persona && one.state != ClientState::Approved)).sum()
+        let unpublished = self.posts.values().filter(|one| !one.too_late).map(|one| &one.summary);
+        unpublished.map(|one| u32::from(one.persona == persona && one.state != ClientState::Approved)).sum()
+    }
+
+    pub fn state(&self, post: PostId) -> Option<ClientState> {
+        self.posts.get(&post).map(|one| one.summary.state)
+    }
+
+    /// The state, with the client's comment.
+    pub fn answer(&self, post: PostId) -> Html {
+        let Some(one) = self.posts.get(&post).map(|one| &one.summary) else { return Html::default() };
+        html! { <div class="client-answer">{ badge(one.state, self.texts) }{ comment(&one.comment) }</div> }
     }
 
     pub fn icon(&self, post: PostId) -> Html {
         let Some(one) = self.posts.get(&post) else { return Html::default() };
-        let (class, icon, text) = look(one.state, self.texts);
+        let (class, icon, text) = look(one.summary.state, self.texts);
         html! { <span class={classes!("client-icon", class)} role="img" aria-label={text} title={text}><Glyph {icon} /></span> }
     }
 }
 
 #[hook]
 pub fn use_client_marks() -> ClientMarks {
-    ClientMarks { posts: use_query(ListClientPosts::default()).data.unwrap_or_default(), texts: use_texts() }
+    ClientMarks { posts: use_query(ListClientStandings::default()).data.unwrap_or_default(), texts: use_texts() }
 }
 
 #[derive(Properties, PartialEq)]
@@ -74,25 +99,33 @@ pub struct NoteProps {
 pub fn ClientNote(props: &NoteProps) -> Html {
     let (texts, clock, _) = use_frame();
     let (open, dialog) = use_dialogs();
-    let posts = use_query(ListClientPosts { post: Some(props.post) }).data.unwrap_or_default();
     let t = texts.client_review;
-    let note = posts.get(&props.post).map(|one| {
+    let note = use_client_standing(Some(props.post)).map(|standing| {
+        let one = &standing.summary;
         let day = one.due_at.map_or(clock.today(), |at| clock.local(at).date());
-        let (task, label) = match one.state {
-            ClientState::NotSent | ClientState::Edited => (Task::Send(Some(one.persona), day, day), t.send()),
-            _ => (Task::Answer(one.review), t.record()),
-        };
+        let is_unseen = matches!(one.state, ClientState::NotSent | ClientState::Edited);
+        let needs_client = is_unseen || (one.stopped && one.state != ClientState::Waiting);
+        let send = Task::Send(Some(one.persona), day, day);
+        let answer = Task::Answer(one.review);
         html! {
             <div class="card client-note">
                 <div>{ badge(one.state, texts) }</div>
-                if !one.comment.is_empty() { <p class="client-comment" dir="auto">{ &one.comment }</p> }
-                <p class="sm muted">
-                    if let Some(name) = one.reported_by.as_ref().filter(|name| !name.is_empty() && one.state != ClientState::Edited) { { t.reported_by(name) }{ " " } }
-                    if one.stopped { { t.stopped() } }
-                </p>
-                if one.due_at.is_some() || matches!(task, Task::Answer(_)) {
-                    <div><Button onclick={open.reform(move |_: MouseEvent| task)}>{ label }</Button></div>
+                { comment(&one.comment) }
+                if let Some(name) = one.reported_by.as_ref().filter(|name| !name.is_empty() && one.state != ClientState::Edited) {
+                    <p class="sm muted">{ t.reported_by(name) }</p>
                 }
+                if let Some(name) = standing.lifted_by.as_ref().filter(|name| !name.is_empty()) { <p class="sm muted">{ t.lifted_by(name) }</p> }
+                if !standing.lift_reason.is_empty() { <p class="sm muted" dir="auto">{ &standing.lift_reason }</p> }
+                { consequence(&standing, texts) }
+                <div class="row wrap">
+                    if needs_client && one.due_at.is_some() && !standing.client_deleted {
+                        <Button onclick={open.reform(move |_: MouseEvent| send)}>{ t.send() }</Button>
+                    }
+                    if !is_unseen && one.review.is_some() {
+                        <Button onclick={open.reform(move |_: MouseEvent| answer)}>{ t.record() }</Button>
+                    }
+                    if is_rejected(&standing) { <Lift key={props.post.to_string()} post={props.post} /> }
+                </div>
             </div>
         }
     });
@@ -110,7 +143,6 @@ pub struct StatusProps {
 #[component]
 pub fn UnlessStopped(props: &StatusProps) -> Html {
     let texts = use_texts();
-    let posts = use_query_if(props.post.map(|post| ListClientPosts { post: Some(post) })).data.unwrap_or_default();
-    let stopped = props.post.and_then(|post| posts.get(&post)).filter(|one| one.stopped);
-    stopped.map_or_else(|| props.children.clone(), |one| badge(one.state, texts))
+    let stopped = use_client_standing(props.post).filter(|one| one.summary.stopped);
+    stopped.map_or_else(|| props.children.clone(), |one| badge(one.summary.state, texts))
 }

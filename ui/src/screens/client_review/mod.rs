@@ -2,18 +2,22 @@
 
 mod answer;
 mod marks;
+mod pasted;
 mod send;
+mod stop;
 mod today;
 
 use contract::client_reviews::{PreviewReview, RequireClientApproval};
+use contract::client_stops::{GetClientGuests, NameClientGuests};
 use domain::id::{DocumentId, PersonaId};
 use jiff::civil::Date;
 use ui_state::screens::calendar::texts::SEND_TO_CLIENT;
 use yew::prelude::*;
 
 use self::answer::AnswerDialog;
-pub use self::marks::{ClientMarks, ClientNote, UnlessStopped, use_client_marks};
-use self::send::SendDialog;
+pub use self::marks::{ClientMarks, ClientNote, UnlessStopped, use_client_marks, use_client_standing};
+pub use self::send::SendDialog;
+pub use self::stop::ClientStop;
 pub use self::today::ClientReviews;
 use crate::backend::use_query;
 use crate::components::{Button, Icon, Switch};
@@ -78,12 +82,28 @@ pub fn ClientRequirement(props: &RequirementProps) -> Html {
     let (t, persona) = (texts.client_review, props.persona);
     let preview = use_query(PreviewReview { persona: Some(persona), from: None, to: None });
     let required = preview.data.as_ref().filter(|_| !preview.previous).map(|preview| preview.required);
+    let guests = use_query(GetClientGuests { persona });
+    let guests = guests.data.filter(|_| !guests.previous).unwrap_or_default();
+    let switches = guests.iter().map(|guest| {
+        let toaster = toaster.clone();
+        let person = guest.person;
+        let others: Vec<_> = guests.iter().filter(|one| one.is_client && one.person != person).map(|one| one.person).collect();
+        let onchange = Callback::from(move |is_client: bool| {
+            let guests = others.iter().copied().chain(is_client.then_some(person)).collect();
+            toaster.run(NameClientGuests { persona, guests }, t.guests_saved());
+        });
+        html! { <Switch id={format!("client-guest-{person}")} label={t.guest_is_client(&guest.name)} on={guest.is_client} {onchange} /> }
+    });
+    let switches: Vec<Html> = switches.collect();
     let onchange = Callback::from(move |required: bool| {
         toaster
             .run(RequireClientApproval { persona, required }, if required { t.required() } else { t.not_required() });
     });
     html! {
-        <Switch id="client-required" label={t.require()} hint={t.require_hint()} on={required == Some(true)} disabled={required.is_none()} {onchange} />
+        <>
+            <Switch id="client-required" label={t.require()} hint={t.require_hint()} on={required == Some(true)} disabled={required.is_none()} {onchange} />
+            { for switches }
+        </>
     }
 }
 

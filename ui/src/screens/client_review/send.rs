@@ -96,7 +96,9 @@ pub fn SendDialog(props: &Props) -> Html {
     };
     let current = preview.data.as_ref().filter(|_| !preview.previous && preview.error.is_none());
     let is_chosen = |one: &ClientPost| {
-        let is_answered = matches!(one.state, ClientState::Approved | ClientState::ChangesRequested);
+        // a rejected post without a review was changed or copied since
+        let is_rejected_as_it_is = one.state == ClientState::ChangesRequested && one.review.is_some();
+        let is_answered = one.state == ClientState::Approved || is_rejected_as_it_is;
         let passed = doubts.as_ref().is_some_and(|all| !all.contains_key(&one.post));
         ticks.get(&one.post).copied().unwrap_or(passed && !is_answered)
     };

@@ -1,68 +1,124 @@
-//! On Today: what each client still has to see or answer.
+//! On Today: what each client stops, and what they still have to see or answer.
 
-use contract::client_reviews::{ClientPost, ListClientPosts};
+use contract::client_reviews::{ClientStanding, ListClientStandings};
 use contract::personas::ListPersonas;
 use domain::document::client_decisions::ClientState;
+use domain::id::PersonaId;
 use domain::job::{DAY_S, plus};
 use yew::prelude::*;
 
+use super::stop::{Lift, comment, consequence, is_rejected};
 use super::{Task, use_dialogs};
 use crate::backend::use_query;
 use crate::components::{Button, Section, To};
 use crate::frame::context::use_frame;
+use crate::i18n::Texts;
 use crate::route::Route;
 use crate::screens::today::{Place, use_unshown};
 
 #[component]
 pub fn ClientReviews() -> Html {
-    let (texts, clock, _) = use_frame();
+    let (texts, ..) = use_frame();
     let (open, dialog) = use_dialogs();
-    let posts = use_query(ListClientPosts::default()).data.unwrap_or_default();
+    let posts = use_query(ListClientStandings::default()).data.unwrap_or_default();
     let personas = use_query(ListPersonas {}).data.unwrap_or_default();
-    let t = texts.client_review;
-    let to_change =
-        posts.values().filter(|one| one.state == ClientState::ChangesRequested).map(|one| one.post).collect();
-    let to_change = use_unshown(Place::Client, to_change);
+    // these get a row each, and the others are counted
+    let needs_row = |one: &&ClientStanding| is_rejected(one) || (one.client_deleted && is_stopped(one));
+    let listed = use_unshown(Place::Client, posts.values().filter(needs_row).map(|one| one.summary.post).collect());
+    let mut listed: Vec<&ClientStanding> = listed.iter().filter_map(|post| posts.get(post)).collect();
+    listed.sort_by_key(|one| (!one.too_late, one.summary.due_at.is_none(), one.summary.due_at));
     let cards = personas.iter().map(|view| &view.persona).filter_map(|persona| {
-        let own = || posts.values().filter(|one| one.persona == persona.id);
-        let waiting: Vec<&ClientPost> = own().filter(|one| one.state == ClientState::Waiting).collect();
-        let unsent: Vec<&ClientPost> = own().filter(|one| one.due_at.is_some() && matches!(one.state, ClientState::NotSent | ClientState::Edited)).collect();
-        let changes: Vec<&ClientPost> = own().filter(|one| to_change.contains(&one.post)).collect();
-        if waiting.is_empty() && unsent.is_empty() && changes.is_empty() {
-            return None;
-        }
-        // a stopped post has its own warning
-        let is_soon = |one: &ClientPost| !one.stopped && one.due_at.is_some_and(|at| at <= plus(clock.now, DAY_S));
-        let soon = waiting.iter().filter(|one| is_soon(one)).count();
-        let days = || unsent.iter().filter_map(|one| one.due_at).map(|at| clock.local(at).date());
-        let send = Task::Send(Some(persona.id), days().min().unwrap_or(clock.today()), days().max().unwrap_or(clock.today()));
-        let answer = Task::Answer(waiting.iter().filter_map(|one| one.review).max());
-        Some(html! {
-            <div class="card client-note" key={persona.id.to_string()}>
-                <div class="row wrap">
-                    <p class="grow">
-                        <b><bdi>{ &persona.text.name }</bdi></b>
-                        if !waiting.is_empty() { { " · " }{ t.count_waiting(waiting.len()) } }
-                        if !unsent.is_empty() { { " · " }{ t.count_unsent(unsent.len()) } }
-                    </p>
-                    if !unsent.is_empty() { <Button class="client-send" onclick={open.reform(move |_: MouseEvent| send)}>{ t.send() }</Button> }
-                    if !waiting.is_empty() { <Button class="client-record" onclick={open.reform(move |_: MouseEvent| answer)}>{ t.record() }</Button> }
+        let own: Vec<_> = posts.values().filter(|one| one.summary.persona == persona.id).cloned().collect();
+        let rows: Vec<_> = listed.iter().filter(|one| one.summary.persona == persona.id).collect();
+        let has_news = !rows.is_empty() || own.iter().any(|one| is_waiting(one) || is_unsent(one) || is_stopped(one));
+        has_news.then(|| {
+            html! {
+                <div class="card client-note" key={persona.id.to_string()}>
+                    <Summary persona={persona.id} name={persona.text.name.clone()} posts={own} open={open.clone()} />
+                    <>{ for rows.into_iter().map(|one| row(one, texts)) }</>
                 </div>
-                if soon > 0 { <p class="sm client-warning">{ t.due_soon(soon) }</p> }
-                { for changes.iter().map(|one| html! {
-                    <div>
-                        <div class="row">{ super::marks::badge(one.state, texts) }<To route={Route::Post { post: one.post }} class="attn-title"><bdi>{ super::title(&one.title, texts) }</bdi></To></div>
-                        if !one.comment.is_empty() { <p class="client-comment" dir="auto">{ &one.comment }</p> }
-                    </div>
-                }) }
-            </div>
+            }
         })
     });
-    let cards: Vec<Html> = cards.collect();
+    let mut cards: Vec<Html> = cards.collect();
+    let orphans: Vec<Html> = listed.iter().filter(|one| one.client_deleted).map(|one| row(one, texts)).collect();
+    if !orphans.is_empty() {
+        cards.push(html! { <div class="card client-note" key="deleted">{ for orphans }</div> });
+    }
     html! {
         <>
-            if !cards.is_empty() { <Section title={t.approval()}><div class="stack">{ for cards }</div></Section> }
+            if !cards.is_empty() { <Section title={texts.client_review.approval()}><div class="stack">{ for cards }</div></Section> }
             { dialog }
+        </>
+    }
+}
+
+fn is_waiting(one: &ClientStanding) -> bool {
+    one.summary.state == ClientState::Waiting
+}
+
+fn is_unsent(one: &ClientStanding) -> bool {
+    let is_unseen = matches!(one.summary.state, ClientState::NotSent | ClientState::Edited);
+    one.summary.due_at.is_some() && (is_unseen || (one.summary.state == ClientState::Lifted && one.summary.stopped))
+}
+
+/// Scheduled, but it won't go out.
+fn is_stopped(one: &ClientStanding) -> bool {
+    one.summary.stopped && one.summary.due_at.is_some()
+}
+
+fn row(one: &ClientStanding, texts: &'static Texts) -> Html {
+    let post = one.summary.post;
+    html! {
+        <div class="client-stop client-row" key={post.to_string()}>
+            <div class="row">
+                { super::marks::badge(one.summary.state, texts) }
+                <To route={Route::Post { post }} class="attn-title"><bdi>{ super::title(&one.summary.title, texts) }</bdi></To>
+            </div>
+            { comment(&one.summary.comment) }
+            { consequence(one, texts) }
+            if is_rejected(one) { <Lift {post} /> }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct SummaryProps {
+    persona: PersonaId,
+    name: String,
+    posts: Vec<ClientStanding>,
+    open: Callback<Task>,
+}
+
+#[component]
+fn Summary(props: &SummaryProps) -> Html {
+    let (texts, clock, _) = use_frame();
+    let t = texts.client_review;
+    let count = |is_counted: fn(&ClientStanding) -> bool| props.posts.iter().filter(|one| is_counted(one)).count();
+    let waiting = count(is_waiting);
+    let unsent = count(is_unsent);
+    let stopped = count(is_stopped);
+    let is_soon = |one: &&ClientStanding| one.summary.due_at.is_some_and(|at| at <= plus(clock.now, DAY_S));
+    let soon = props.posts.iter().filter(is_soon).filter(|one| is_waiting(one) && !one.summary.stopped).count();
+    let times = || props.posts.iter().filter(|one| is_unsent(one)).filter_map(|one| one.summary.due_at);
+    let day = |at: Option<jiff::Timestamp>| at.map_or(clock.today(), |at| clock.local(at).date());
+    let send = Task::Send(Some(props.persona), day(times().min()), day(times().max()));
+    // a rejected post may have been changed and sent again
+    let answerable = props.posts.iter().filter(|one| is_waiting(one) || (is_rejected(one) && !one.too_late));
+    let review = answerable.filter_map(|one| one.summary.review).max();
+    html! {
+        <>
+            <div class="row wrap">
+                <p class="grow">
+                    <b><bdi>{ &props.name }</bdi></b>
+                    if waiting > 0 { { " · " }{ t.count_waiting(waiting) } }
+                    if unsent > 0 { { " · " }{ t.count_unsent(unsent) } }
+                </p>
+                if unsent > 0 { <Button class="client-send" onclick={props.open.reform(move |_: MouseEvent| send)}>{ t.send() }</Button> }
+                if review.is_some() { <Button class="client-record" onclick={props.open.reform(move |_: MouseEvent| Task::Answer(review))}>{ t.record() }</Button> }
+            </div>
+            if stopped > 0 { <p class="sm client-warning">{ t.count_stopped(stopped) }</p> }
+            if soon > 0 { <p class="sm client-warning">{ t.due_soon(soon) }</p> }
         </>
     }
 }

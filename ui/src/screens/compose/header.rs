@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use contract::accounts::ListAccounts;
-use contract::client_reviews::ListClientPosts;
 use contract::posts::{CreatePost, DeletePost};
 use contract::queues::ListQueues;
 use contract::series::SeriesView;
@@ -26,7 +25,7 @@ use super::present::PresentPeople;
 use super::primary::{Primary, is_locked, primary};
 use super::save::{Act, Event};
 use super::save_line::SaveLine;
-use crate::backend::{call, use_query, use_query_if};
+use crate::backend::{call, use_query};
 use crate::components::policies::PolicyWarnings;
 use crate::components::{Bar, Button, Dialog, Glyph, Icon, IconButton, Look, Menu, MenuItem, Status, TextInput};
 use crate::frame::bring::{BringDialog, use_bringable};
@@ -35,7 +34,7 @@ use crate::frame::team::{use_reads_only, use_team};
 use crate::frame::type_ahead;
 use crate::platform;
 use crate::route::{Route, use_go};
-use crate::screens::client_review::UnlessStopped;
+use crate::screens::client_review::{UnlessStopped, use_client_standing};
 use crate::screens::queues::NewQueueDialog;
 use crate::screens::trash::{self, DeleteDialog};
 use crate::state::keys::Cmd;
@@ -570,8 +569,7 @@ fn ConfirmNow(props: &ConfirmProps) -> Html {
     let (texts, _, _) = use_frame();
     let t = &texts.compose;
     let all = use_query(ListAccounts {}).data.unwrap_or_default();
-    let clients = use_query_if(props.post.filter(|_| props.open).map(|post| ListClientPosts { post: Some(post) }));
-    let is_stopped = clients.data.unwrap_or_default().values().any(|one| one.stopped);
+    let is_stopped = use_client_standing(props.post.filter(|_| props.open)).is_some_and(|one| one.summary.stopped);
     let chosen = all.iter().map(|view| &view.account).filter(|account| props.accounts.contains(&account.id));
     let (manual, automatic): (Vec<_>, Vec<_>) =
         chosen.partition(|account| account.is_by_hand() || props.sheet.pipeline().draft().reminds(account));

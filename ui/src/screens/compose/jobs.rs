@@ -4,7 +4,6 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 use contract::accounts::AccountView;
-use contract::client_reviews::ListClientPosts;
 use contract::overdue::{Cause, ListOverdue, OverdueDelivery};
 use contract::program::OpenLink;
 use contract::remote_scheduling::{ListSenders, Sender};
@@ -22,7 +21,7 @@ use crate::components::{
     Status, decide_job,
 };
 use crate::frame::context::use_frame;
-use crate::screens::client_review::UnlessStopped;
+use crate::screens::client_review::{UnlessStopped, use_client_standing};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -172,8 +171,8 @@ fn Delivery(props: &DeliveryProps) -> Html {
         _ => job.cannot_confirm.as_deref().filter(|_| job.state == JobState::Unsure),
     };
     let by_hand = props.by_hand;
-    let with_client = use_query_if(Some(ListClientPosts { post: Some(job.post) })).data.unwrap_or_default();
-    let is_free = props.waits.is_none() && with_client.get(&job.post).is_none_or(|one| !one.stopped);
+    let is_stopped = use_client_standing(Some(job.post)).is_some_and(|one| one.summary.stopped) && !job.begun();
+    let is_free = props.waits.is_none() && !is_stopped;
     let late =
         !by_hand && job.is_late(clock.now) && is_free && props.account.as_ref().is_some_and(Account::can_publish);
     let done = job.parts.iter().filter(|part| part.remote.is_some()).count();
@@ -229,7 +228,7 @@ fn Delivery(props: &DeliveryProps) -> Html {
                 if let Some(remote) = job.remote().filter(|remote| job.is_live() && !remote.url.is_empty()) {
                     <Button look={Look::Plain} onclick={open(remote.url.clone())}>{ t.frame.open_on_network() }</Button>
                 }
-                if let (Some(content), Some(account)) = (&props.handed, &props.account) {
+                if let (Some(content), Some(account)) = (props.handed.as_ref().filter(|_| !is_stopped), &props.account) {
                     <p class="sm">{ c.by_hand_now(account.network.name()) }</p>
                     <ByHand job={id} account={account.clone()} content={content.clone()} on_there={tell} />
                 }
@@ -252,7 +251,7 @@ fn Delivery(props: &DeliveryProps) -> Html {
                     <Button look={Look::Plain} onclick={let telling = telling.clone(); move |_: MouseEvent| telling.set(true)}>{ c.it_is_there() }</Button>
                     <Button look={Look::Plain} onclick={ask(true).reform(|_: MouseEvent| ())}>{ c.not_there_send() }</Button>
                 }
-                if matches!(job.state, JobState::Missed | JobState::Refused) {
+                if matches!(job.state, JobState::Missed | JobState::Refused) && !is_stopped {
                     <Button look={Look::Plain} onclick={decide(Decision::PublishNow, c.sent_again())}>{ c.publish_it_now() }</Button>
                 }
                 if late {

@@ -16,7 +16,7 @@ pub use self::row::refusal;
 pub use self::typed::save_typed;
 use self::typed::use_answers;
 use crate::backend::use_query;
-use crate::components::{Button, Icon, Look, Section, Select, Skeleton, view};
+use crate::components::{Button, Icon, Look, Notice, Section, Select, Skeleton, view};
 use crate::frame::context::use_frame;
 use crate::frame::persona::use_persona;
 use crate::frame::team::use_may;
@@ -79,6 +79,12 @@ fn QuestionList(props: &Props) -> Html {
     let mut request = ListQuestions::default();
     (request.persona, request.more, request.introduction) = (Some(persona), u8::from(*wants_more), props.introduction);
     let listed = use_query(request);
+    let left_over = use_state_eq(Vec::<String>::new);
+    let onleft = left_over.setter().to_callback();
+    let dismiss = onleft.reform(|_: MouseEvent| {
+        platform::focus_id(LIST);
+        Vec::new()
+    });
     let (paste, more) = (is_pasting.setter().to_callback(), wants_more.setter().to_callback());
     let content = view(&listed, html! { <Skeleton rows=3 /> }, |listed| {
         let shown = answers.beside(&listed.questions);
@@ -116,8 +122,16 @@ fn QuestionList(props: &Props) -> Html {
     });
     html! {
         <div id={LIST} class="card weekly-questions" tabindex="-1" data-own-keys="">
+            if !left_over.is_empty() {
+                <Notice actions={html! { <Button look={Look::Quiet} onclick={dismiss}>{ texts.frame.close() }</Button> }}>
+                    <p>{ t.left_over() }</p>
+                    <blockquote id="questions-left-over" class="pasted-lines" tabindex="0">
+                        { for left_over.iter().map(|line| html! { <p dir="auto">{ line }</p> }) }
+                    </blockquote>
+                </Notice>
+            }
             { content }
-            if *is_pasting { <PasteDialog {answers} onclose={paste.reform(|()| false)} /> }
+            if *is_pasting { <PasteDialog {answers} {onleft} onclose={paste.reform(|()| false)} /> }
         </div>
     }
 }

@@ -1,11 +1,12 @@
 //! Takes a client's reply, and puts each answer under its question for the user to check.
 
+use contract::personas::ListPersonas;
 use contract::questions::{Answer, ImportAnswers};
 use yew::prelude::*;
 
 use super::row::{field_id, refusal};
 use super::typed::Answers;
-use crate::backend::use_action;
+use crate::backend::{use_action, use_query};
 use crate::components::{Button, Dialog, Field, Look, TextArea};
 use crate::frame::context::use_frame;
 use crate::platform;
@@ -13,6 +14,8 @@ use crate::platform;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub answers: Answers,
+    /// Gets the lines that are in no answer.
+    pub onleft: Callback<Vec<String>>,
     pub onclose: Callback<()>,
 }
 
@@ -23,7 +26,12 @@ pub fn PasteDialog(props: &Props) -> Html {
     let mut request = ImportAnswers::default();
     (request.persona, request.text, request.preview) = (Some(props.answers.persona), (*text).clone(), true);
     let (answers, onclose) = (props.answers.clone(), props.onclose.clone());
+    let personas = use_query(ListPersonas {}).data.unwrap_or_default();
+    let client = personas.iter().find(|view| view.persona.id == props.answers.persona);
+    let label = client.map_or_else(|| t.reply().to_owned(), |view| t.reply_from(&view.persona.text.name));
+    let onleft = props.onleft.clone();
     let fill = move |found: Vec<Answer>| {
+        onleft.emit(found.iter().flat_map(|one| one.left_over.clone()).collect());
         for one in &found {
             answers.change(&one.question, |typed| {
                 if !typed.contains(&one.text) {
@@ -47,7 +55,7 @@ pub fn PasteDialog(props: &Props) -> Html {
     html! {
         <Dialog open=true form=true title={t.paste()} onclose={props.onclose.clone()} {footer}>
             <div class="stack">
-                <Field id="questions-reply" label={t.reply()} hint={t.reply_hint()}>
+                <Field id="questions-reply" {label} hint={t.reply_hint()}>
                     <TextArea id="questions-reply" rows=10 value={(*text).clone()} oninput={text.setter().to_callback()} />
                 </Field>
                 if let Some(error) = action.error() { { refusal(error, texts) } }

@@ -5,6 +5,7 @@ use contract::publishing::SetPublishing;
 use contract::upcoming::{Blocked, BlockedBy};
 use yew::prelude::*;
 
+use super::Rest;
 use crate::components::{Button, Glyph, Icon, Look, To};
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::route::Route;
@@ -55,6 +56,7 @@ pub fn BlockedCard(props: &BlockedCardProps) -> Html {
                 }
             </header>
             <p class="attn-said sm">{ sentence.clone() }</p>
+            if !props.continues { { Rest::ClientStop(line.post).later() } }
             <div class="attn-actions">{ action }<To route={post} class="btn">{ t.today.open_post() }</To></div>
         </article>
     }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use contract::posts::Today;
+use domain::id::PostId;
 use yew::prelude::*;
 
 use super::coming_up::{self, ComingUp};
@@ -27,6 +28,8 @@ pub enum Rest {
     Personas,
     ComingUp(Box<coming_up::Props>),
     OnHold(OnHoldProps),
+    /// Nothing, unless the client rejected this post.
+    ClientStop(PostId),
 }
 
 impl Rest {
@@ -65,6 +68,7 @@ impl Rest {
             Self::Personas => html! { <PersonaRows /> },
             Self::ComingUp(props) => html! { <ComingUp ..*props /> },
             Self::OnHold(props) => html! { <OnHold ..props /> },
+            Self::ClientStop(post) => html! { <screens::client_review::ClientStop {post} /> },
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Deliveries that cannot decide themselves, and the decisions a person can make.
 
 use contract::alarms::GetPhonePosts;
+use contract::client_reviews::ListClientStandings;
 use contract::overdue::{Cause, ListOverdue};
 use contract::posts::Trouble;
 use contract::program::OpenLink;
@@ -12,6 +13,7 @@ use gloo_timers::callback::Timeout;
 use ui_state::screens::today::trouble::{by_post, heir};
 use yew::prelude::*;
 
+use super::Rest;
 use super::blocked::BlockedCard;
 use crate::components::{
     Button, Icon, JobStatus, Look, MarkAsPosted, Section, SendAgain, SimilarPosts, To, decide_job,
@@ -162,6 +164,8 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
     let go = use_go();
     let asking = use_state_eq(|| Asking::Nothing);
     let Trouble { line, job, sentence, profile_url } = &props.trouble;
+    let with_clients = use_deferred(Some(ListClientStandings::default())).data.unwrap_or_default();
+    let is_stopped = !job.begun() && with_clients.get(&line.post).is_some_and(|one| one.summary.stopped);
     let network = line
         .accounts
         .iter()
@@ -215,6 +219,7 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
         _ if job.post.is_edit() => Vec::new(),
         JobState::Unsure => vec![there, bind(Cmd::TodayPublish, t.today.send_again(), asks(Asking::SendAgain))],
         JobState::Handed => vec![there],
+        _ if is_stopped => Vec::new(),
         JobState::Missed => vec![bind(Cmd::TodayPublish, t.today.publish_now(), publish_now)],
         _ => vec![bind(Cmd::TodayPublish, t.today.try_again(), publish_now)],
     };
@@ -239,10 +244,11 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
         },
         JobState::Handed => html! {
             <>
-                <To route={Route::Post { post: line.post }} class="btn go">{ t.today.post_by_hand() }</To>
+                if !is_stopped { <To route={Route::Post { post: line.post }} class="btn go">{ t.today.post_by_hand() }</To> }
                 <Button icon={Icon::Check} onclick={ask(Asking::WhereIsIt)}>{ t.today.it_is_there() }</Button>
             </>
         },
+        _ if is_stopped => html! { <Button icon={Icon::Compose} onclick={edit}>{ t.today.edit() }</Button> },
         JobState::Missed => html! {
             <>
                 <Button look={Look::Go} icon={Icon::Send} onclick={publish}>{ t.today.publish_now() }</Button>
@@ -276,6 +282,7 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
                 </span>
             </header>
             <p class="attn-said sm">{ sentence.clone() }</p>
+            if !props.continues { { Rest::ClientStop(line.post).later() } }
             if props.on_phone { <p class="attn-said sm">{ t.alarms.phone_did_you_post() }</p> }
             if let Some(late) = &props.late { <p class="attn-said sm"><b>{ t.today.also_late() }</b>{ " " }{ late.clone() }</p> }
             <SimilarPosts job={job.clone()} />

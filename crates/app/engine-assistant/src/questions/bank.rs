@@ -74,12 +74,17 @@ impl Bank {
         weeks.flatten().cloned().collect()
     }
 
+    /// It names the business, so that a quoted message shows whose reply it is in.
+    pub fn opening(self, business: &str) -> String {
+        format!("{business} · {}", self.row("message/opening").text)
+    }
+
     /// The closing line shows where the quoted message ends and its sender's signature begins.
-    pub fn message(self, questions: &[Question]) -> String {
+    pub fn message(self, business: &str, questions: &[Question]) -> String {
         if questions.is_empty() {
             return String::new();
         }
-        let mut parts = vec![self.row("message/opening").text.to_owned()];
+        let mut parts = vec![self.opening(business)];
         parts.extend(questions.iter().zip(1..).map(|(question, number)| format!("{number}. {}", question.text)));
         parts.push(self.row("message/closing").text.to_owned());
         parts.join("\n\n")

@@ -3,14 +3,16 @@
 use contract::ApiError;
 use contract::program::Saved;
 use contract::questions::{
-    Answer, AnswerQuestion, CopyQuestions, ImportAnswers, ListQuestions, Question, Questions, SkipQuestion,
+    Answer, AnswerQuestion, CopyQuestions, ImportAnswers, ListQuestions, Questions, SkipQuestion,
 };
 use domain::Reject;
 use domain::document::{FieldError, Problem, field};
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
+use engine_core::errors::{bad_field, storage};
 use tokio::sync::Mutex;
 
+use super::reply_lines::Ours;
 use super::{Interview, PER_WEEK, answer, reply};
 use crate::ai::bad_request;
 
@@ -36,7 +38,8 @@ async fn list_questions(call: &Call, command: ListQuestions) -> Result<Questions
     } else {
         interview.open(command.more.into())
     };
-    (listed.answered, listed.message) = (interview.answered(), interview.bank.message(&listed.questions));
+    listed.answered = interview.answered();
+    listed.message = interview.bank.message(&interview.business, &listed.questions);
     Ok(listed)
 }
 
@@ -71,22 +74,53 @@ async fn copy_questions(call: &Call, command: CopyQuestions) -> Result<String, A
     for (question, number) in questions.iter().zip(1..) {
         interview.record(call, question, |asked| asked.copied = Some((now, number))).await?;
     }
-    Ok(interview.bank.message(&questions))
+    Ok(interview.bank.message(&interview.business, &questions))
+}
+
+/// The new answers in a pasted text, and its other lines.
+async fn read_pasted(
+    call: &Call,
+    interview: &Interview,
+    command: &ImportAnswers,
+) -> Result<(Vec<Answer>, Vec<String>), ApiError> {
+    let t = call.engine.texts().questions;
+    if command.text.trim().chars().count() > ImportAnswers::TEXT_MAX {
+        return Err(bad_field("text", t.too_long(ImportAnswers::TEXT_MAX)));
+    }
+    let text = field::required("text", &command.text, ImportAnswers::TEXT_MAX).map_err(refusal)?;
+    let mut others = call.engine.store.personas().await.map_err(storage)?;
+    others.retain(|other| other.id != interview.persona && !other.deleted);
+    let ours = Ours {
+        questions: interview.known().cloned().collect(),
+        business: interview.business.clone(),
+        other_businesses: others.into_iter().map(|other| other.text.name).collect(),
+    };
+    let numbered = interview.numbered();
+    let reading = blocking(move || reply::read(&text, &ours, &numbered)).await?;
+    if let Some(name) = reading.other_business {
+        return Err(bad_field("text", t.other_business(&name)));
+    }
+    let mut answers = Vec::new();
+    let mut left_over = Vec::new();
+    for (question, text) in reading.answers {
+        match answer::read(&question, &text) {
+            // a thread also quotes the answers of earlier weeks
+            Some(one) if command.preview && interview.has_answer(&question) && interview.is_saved(&one) => {}
+            Some(one) if interview.is_saved(&one) || !interview.has_answer(&question) => answers.push(one),
+            _ => left_over.extend(text.lines().map(str::to_owned)),
+        }
+    }
+    left_over.extend(reading.left_over);
+    Ok((answers, left_over))
 }
 
 #[handler]
 async fn import_answers(call: &Call, command: ImportAnswers) -> Result<Vec<Answer>, ApiError> {
-    let text = field::required("text", &command.text, ImportAnswers::TEXT_MAX).map_err(refusal)?;
     let _alone = call.engine.state::<Answering>().0.lock().await;
     let interview = Interview::read(call, command.persona).await?;
-    let (known, numbered): (Vec<Question>, _) = (interview.known().cloned().collect(), interview.numbered());
-    let found = blocking(move || reply::answers(&text, &known, &numbered)).await?;
-    let mut answers: Vec<Answer> = found.iter().filter_map(|(question, text)| answer::read(question, text)).collect();
-    // a thread also quotes the answers of earlier weeks
-    answers.retain(|one| !interview.has_answer(&one.question) || (!command.preview && interview.is_saved(one)));
-    if answers.is_empty() {
-        return Err(bad_request(call.engine.texts().questions.none_found()));
-    }
+    let (mut answers, left_over) = read_pasted(call, &interview, &command).await?;
+    let last = answers.last_mut().ok_or_else(|| bad_request(call.engine.texts().questions.none_found()))?;
+    last.left_over = left_over;
     if command.preview {
         return Ok(answers);
     }

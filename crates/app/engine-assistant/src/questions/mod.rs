@@ -6,6 +6,8 @@ mod bank;
 mod commands;
 mod offers;
 mod reply;
+mod reply_chat;
+mod reply_end;
 mod reply_lines;
 mod sources;
 
@@ -40,6 +42,8 @@ const LANGUAGE_PASSAGES: usize = 12;
 #[derive(Debug)]
 struct Interview {
     persona: PersonaId,
+    /// The persona's name.
+    business: String,
     bank: Bank,
     zone: TimeZone,
     week: i64,
@@ -72,7 +76,9 @@ impl Interview {
         let (engine, persona) = (&*call.engine, persona_of(call, named).await?);
         let (zone, now) = (engine.time_zone(), engine.now());
         let week = week_of(now, &zone);
-        let age = usize::try_from(week - week_of(engine.live_persona(persona).await?.created_at, &zone)).unwrap_or(0);
+        let live = engine.live_persona(persona).await?;
+        let age = usize::try_from(week - week_of(live.created_at, &zone)).unwrap_or(0);
+        let business = live.text.name;
         let stored = engine.store.documents_of(Type::AskedQuestion.wire(), persona).await.map_err(storage)?;
         let asked: BTreeMap<_, _> = stored
             .iter()
@@ -99,7 +105,7 @@ impl Interview {
         let (inbox, products) = finding.await?;
         let dates = sources::about_dates(call, persona, bank, language, zone.to_datetime(now).date()).await?;
         let (introduction, general) = (bank.questions(QuestionKind::Story, "introduction/"), bank.general());
-        Ok(Self { persona, bank, zone, week, age, asked, introduction, dates, inbox, products, general })
+        Ok(Self { persona, business, bank, zone, week, age, asked, introduction, dates, inbox, products, general })
     }
 
     /// Every question that can be answered, also those of other weeks. One may come twice, in two wordings.

@@ -1,56 +1,79 @@
 //! Finds which part of a client's reply answers which question: by the quoted question, by its number, or else by order.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use contract::questions::Question;
 
 use super::bank::{Phrases, words};
-use super::reply_lines::{Line, Role, lines};
+use super::reply_end::{ends_sentence, has_contact, is_farewell, is_name, joined, reads_as_answer};
+use super::reply_lines::{Line, Ours, Role, lines};
 
-/// A line of this many bytes was probably broken by the mail program.
-const WRAPPED: usize = 58;
-const NAME_WORDS: usize = 3;
-
-static LABELS: LazyLock<Phrases> = LazyLock::new(|| Phrases::of("words/label"));
+pub(super) static LABELS: LazyLock<Phrases> = LazyLock::new(|| Phrases::of("words/label"));
 static GREETINGS: LazyLock<Phrases> = LazyLock::new(|| Phrases::of("words/greeting"));
-static ASIDES: LazyLock<Phrases> = LazyLock::new(|| Phrases::of("words/aside"));
-static FAREWELLS: LazyLock<Phrases> = LazyLock::new(|| Phrases::of("words/farewell"));
+
+#[derive(Debug, Default)]
+pub(super) struct Reading {
+    pub answers: Vec<(Question, String)>,
+    /// The lines that are neither ours nor in an answer.
+    pub left_over: Vec<String>,
+    /// The text quotes our message to this other business.
+    pub other_business: Option<String>,
+}
 
 type Numbered<'a> = BTreeMap<u8, &'a Question>;
 type Block<'a> = (&'a Question, Vec<Line<'a>>);
 
 /// `numbered` has the questions of the last message. The numbers of quoted questions come first, since it may answer an older one.
-pub(super) fn answers(text: &str, known: &[Question], numbered: &BTreeMap<u8, Question>) -> Vec<(Question, String)> {
-    let lines = lines(text, known);
+pub(super) fn read(text: &str, ours: &Ours, numbered: &BTreeMap<u8, Question>) -> Reading {
+    let lines = lines(text, ours);
     let mut numbers: Numbered<'_> = numbered.iter().map(|(number, question)| (*number, question)).collect();
     for line in lines.iter().rev() {
         if let (Role::Question(question), Some((number, _))) = (line.role, number(&line.text, false)) {
             numbers.insert(number, question);
         }
     }
-    let (mut blocks, free) = under_questions(lines);
-    blocks.retain(|(_, lines)| !joined(lines).is_empty());
+    let (mut blocks, free) = under_questions(&lines);
+    blocks.retain(|(_, lines)| has_words(lines));
     // the newest message comes first in a thread, and older ones number other questions
-    let numbered = free.iter().map(|lines| by_number(lines, &numbers)).find(|found| !found.is_empty());
-    match numbered {
-        Some(found) => blocks = [found, blocks].concat(),
-        None if blocks.is_empty() => {
-            blocks = free.iter().find_map(|lines| by_order(lines, &numbers)).unwrap_or_default()
-        }
-        None => {}
+    let mut unquoted = free.iter().map(|lines| by_number(lines, &numbers)).find(|found| !found.is_empty());
+    if unquoted.is_none() && blocks.is_empty() {
+        unquoted = free.iter().find_map(|lines| by_order(lines, &numbers));
     }
-    let mut answers: Vec<(Question, String)> = Vec::new();
-    for (question, lines) in blocks {
-        if answers.iter().all(|(other, _)| other.id != question.id) {
-            answers.push((question.clone(), joined(&lines)));
+    let mut reading = Reading::default();
+    let mut used = BTreeSet::new();
+    for blocks in [unquoted.unwrap_or_default(), blocks] {
+        for ((question, lines), count) in blocks.iter().zip(1..) {
+            if reading.answers.iter().all(|(other, _)| other.id != question.id) {
+                let answer = joined(lines, count == blocks.len());
+                used.extend(answer.places);
+                reading.answers.push(((*question).clone(), answer.text));
+            }
         }
     }
-    answers
+    reading.left_over = lines.iter().filter(|line| !used.contains(&line.place)).filter_map(left_over).collect();
+    reading.other_business = lines.iter().find_map(|line| match line.role {
+        Role::Opening(name) => name.map(str::to_owned),
+        _ => None,
+    });
+    reading
+}
+
+fn has_words(lines: &[Line<'_>]) -> bool {
+    !joined(lines, false).text.is_empty()
+}
+
+fn left_over(line: &Line<'_>) -> Option<String> {
+    let text = if line.text.is_empty() { &line.notice } else { &line.text };
+    let is_only_a_number = match line.role {
+        Role::Text | Role::Boundary => number(text, false).is_some_and(|(_, rest)| rest.is_empty()),
+        _ => text.contains(char::is_numeric),
+    };
+    (!is_only_a_number && !text.chars().all(|sign| sign.is_ascii_punctuation())).then(|| text.clone())
 }
 
 /// The lines under each quoted question, and the runs of lines that are under none.
-fn under_questions(lines: Vec<Line<'_>>) -> (Vec<Block<'_>>, Vec<Vec<Line<'_>>>) {
+fn under_questions<'a>(lines: &[Line<'a>]) -> (Vec<Block<'a>>, Vec<Vec<Line<'a>>>) {
     let (mut blocks, mut free) = (Vec::<Block<'_>>::new(), Vec::new());
     let is_blank = |lines: &[Line<'_>]| lines.iter().all(|line| line.text.is_empty());
     for run in lines.chunk_by(|_, next| next.role == Role::Text) {
@@ -72,7 +95,7 @@ fn under_questions(lines: Vec<Line<'_>>) -> (Vec<Block<'_>>, Vec<Vec<Line<'_>>>)
             }
             Role::Closing if has_replies => free.push(own),
             // anything else after our message or a footer is a signature
-            Role::Closing | Role::Boundary => free.extend(starts(&own, 1, true).then_some(own)),
+            Role::Opening(_) | Role::Closing | Role::Boundary => free.extend(starts(&own, 1, true).then_some(own)),
         }
     }
     (blocks, free)
@@ -91,7 +114,7 @@ fn without_own_number<'a>(mut lines: Vec<Line<'a>>, question: &Line<'_>) -> Vec<
 }
 
 /// The number and the rest of "1. …", "Q2: …" or "(3) …", but not of "1.5 kg" or "2-3 days". With `bare`, also of "1 …".
-fn number(line: &str, bare: bool) -> Option<(u8, &str)> {
+pub(super) fn number(line: &str, bare: bool) -> Option<(u8, &str)> {
     let (label, rest) = line.split_at_checked(line.find(|letter: char| letter.is_ascii_digit())?)?;
     let (digits, rest) =
         rest.split_at_checked(rest.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(rest.len()))?;
@@ -146,54 +169,42 @@ fn by_number<'a>(lines: &[Line<'a>], numbers: &Numbered<'a>) -> Vec<Block<'a>> {
     blocks
 }
 
-/// Only if there are just as many paragraphs as questions.
+/// Only if there are just as many paragraphs as questions, or one paragraph has just as many lines.
 fn by_order<'a>(lines: &[Line<'a>], numbers: &Numbered<'a>) -> Option<Vec<Block<'a>>> {
     let is_opening = |line: &&Line<'a>| line.text.is_empty() || GREETINGS.at_start(&words(&line.text)).is_some();
     let body: Vec<Line<'a>> =
         lines.iter().skip_while(is_opening).take_while(|line| !is_farewell(&line.text)).cloned().collect();
-    let paragraphs = body.chunk_by(|one, next| !one.text.is_empty() && !next.starts_message);
-    let paragraphs: Vec<_> = paragraphs.filter(|lines| !joined(lines).is_empty()).map(<[Line<'a>]>::to_vec).collect();
-    let is_signed = paragraphs.last().and_then(|lines| lines.first()).is_some_and(|line| is_name(&line.text));
-    (paragraphs.len() == numbers.len() + usize::from(is_signed))
-        .then(|| numbers.values().copied().zip(paragraphs).collect())
-}
-
-fn is_name(text: &str) -> bool {
-    let words: Vec<&str> = text.trim_start_matches(['–', '—']).split_whitespace().collect();
-    (1..=NAME_WORDS).contains(&words.len())
-        && text.ends_with(char::is_alphabetic)
-        && words.iter().all(|word| word.starts_with(char::is_uppercase) || word.chars().all(|letter| letter == 'x'))
-}
-
-/// "Thanks!" or "Best, Ada", but not "Best with butter".
-fn is_farewell(text: &str) -> bool {
-    let own = words(text);
-    FAREWELLS.at_start(&own).is_some_and(|length| {
-        let rest = text.split_whitespace().skip(length).collect::<Vec<_>>().join(" ");
-        FAREWELLS.make_up(&own) || is_name(rest.trim_end_matches(['.', '!']))
-    })
-}
-
-/// One person's words, up to their signature and without the mail program's line breaks.
-fn joined(lines: &[Line<'_>]) -> String {
-    let mut lines = lines.iter().skip_while(|line| line.text.is_empty());
-    let Some(first) = lines.next().filter(|line| !FAREWELLS.make_up(&words(&line.text))) else { return String::new() };
-    let label = first.text.split_once(':').filter(|(label, _)| !label.is_empty() && LABELS.make_up(&words(label)));
-    let (mut text, mut before) = (label.map_or(first.text.as_str(), |(_, text)| text).to_owned(), first);
-    for line in lines.filter(|line| line.sender == first.sender && line.depth <= first.depth) {
-        // such as "Can you resend the invoice?"
-        let is_aside = (before.text.is_empty() || line.starts_message) && ASIDES.occur_in(&words(&line.text));
-        if is_aside || is_farewell(&line.text) || (before.text.is_empty() && is_name(&line.text)) {
-            break;
-        }
-        let is_item = line.text.starts_with(['-', '•', '*']) || number(&line.text, false).is_some();
-        let goes_on = before.text.len() >= WRAPPED && !line.text.is_empty() && !is_item && !line.starts_message;
-        text.push(if goes_on { ' ' } else { '\n' });
-        text.push_str(&line.text);
-        before = line;
+    let paragraphs = body.chunk_by(|one, next| !one.text.is_empty() && one.message == next.message);
+    let mut paragraphs: Vec<_> = paragraphs.filter(|lines| has_words(lines)).collect();
+    let is_introduction = |lines: &[Line<'a>]| lines.len() <= 2 && joined(lines, false).text.ends_with(':');
+    if paragraphs.first().is_some_and(|lines| is_introduction(lines)) {
+        paragraphs.remove(0);
     }
-    let text = text.trim();
-    // a single item is no list
-    let item = text.strip_prefix("- ").or_else(|| text.strip_prefix("• ")).filter(|_| !text.contains('\n'));
-    item.unwrap_or(text).to_owned()
+    let signature = paragraphs.iter().zip(1..).position(|(lines, place)| is_signature(lines, place, numbers.len()));
+    paragraphs.truncate(signature.unwrap_or(usize::MAX));
+    // browsers leave out a list's numbers when it is copied
+    let lists: Vec<_> = paragraphs.iter().filter_map(|lines| items(lines, numbers.len())).collect();
+    let answers = match lists.as_slice() {
+        _ if paragraphs.len() == numbers.len() => paragraphs.iter().map(|lines| lines.to_vec()).collect(),
+        [list] => list.clone(),
+        _ => return None,
+    };
+    Some(numbers.values().copied().zip(answers).collect())
+}
+
+/// A few words may be an answer too, so its `place` among the `count` answers matters.
+fn is_signature(paragraph: &[Line<'_>], place: usize, count: usize) -> bool {
+    let Some(first) = paragraph.first().filter(|first| !reads_as_answer(&first.text)) else { return false };
+    place > count || (place == count && is_name(&first.text)) || paragraph.iter().any(|line| has_contact(&line.text))
+}
+
+/// The paragraph's lines, if there are `count` and each stands alone. A mail program breaks lines in mid-sentence.
+fn items<'a>(paragraph: &[Line<'a>], count: usize) -> Option<Vec<Vec<Line<'a>>>> {
+    let lines: Vec<_> = paragraph.iter().filter(|line| !line.text.is_empty()).collect();
+    let is_break =
+        |(one, next): (&&Line<'a>, &&Line<'a>)| ends_sentence(&one.text) || next.text.starts_with(char::is_uppercase);
+    let stand_alone = lines.iter().zip(lines.iter().skip(1)).all(is_break);
+    let is_signed = lines.last().is_some_and(|line| is_signature(std::slice::from_ref(*line), count, count));
+    (lines.len() == count && stand_alone && !is_signed)
+        .then(|| lines.into_iter().map(|line| vec![line.clone()]).collect())
 }

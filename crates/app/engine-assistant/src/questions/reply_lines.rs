@@ -5,22 +5,27 @@ use std::collections::HashMap;
 use contract::questions::Question;
 
 use super::bank::{Bank, Phrases, words};
+use super::reply::number;
+use super::reply_chat::{self, Sent, is_stamp};
 
-/// Bytes of a sender's name, or of a time stamp.
-const STAMP_MAX: usize = 45;
+/// A line of this many dashes separates. Two start a signature.
+const RULE_MIN: usize = 3;
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum Role<'a> {
+    #[default]
     Text,
     /// The line's text is what stood before it, such as its number.
     Question(&'a Question),
     /// The last sentence of our message.
     Closing,
-    /// A mail's header or footer, or the start of our message.
+    /// The start of our message, with the name of the other business that it was written for, if any.
+    Opening(Option<&'a str>),
+    /// A mail's header or footer.
     Boundary,
 }
 
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub(super) struct Line<'a> {
     pub role: Role<'a>,
     pub text: String,
@@ -28,7 +33,25 @@ pub(super) struct Line<'a> {
     pub depth: usize,
     /// Empty outside a chat.
     pub sender: String,
-    pub starts_message: bool,
+    /// Counts a chat's messages.
+    pub message: usize,
+    /// Counts a chat's changes of sender.
+    pub turn: usize,
+    pub sent: Sent,
+    /// The line, if a program seems to have written all of it, such as "<Media omitted>". Then `text` is empty.
+    pub notice: String,
+    /// A line of dashes comes before it.
+    pub is_after_rule: bool,
+    /// Its index among all lines.
+    pub place: usize,
+}
+
+/// What our own messages may contain.
+#[derive(Debug)]
+pub(super) struct Ours {
+    pub questions: Vec<Question>,
+    pub business: String,
+    pub other_businesses: Vec<String>,
 }
 
 /// With plain line breaks, and without the control and direction marks that mail and chat programs add.
@@ -43,62 +66,85 @@ pub(super) fn visible(text: &str) -> String {
     text
 }
 
-/// A time of day with or without a date, and nothing else.
-fn is_stamp(text: &str) -> bool {
-    let has_time = text.as_bytes().windows(3).any(|three| matches!(three, [b'0'..=b'9', b':', b'0'..=b'9']));
-    text.len() <= STAMP_MAX && has_time && text.matches(char::is_alphabetic).count() <= 7
+/// The lines with their senders, and without quote marks, time stamps and programs' notices.
+fn unwrapped<'a>(text: &str) -> Vec<Line<'a>> {
+    let text = text.replace("\r\n", "\n");
+    let raw: Vec<&str> = text.split(['\n', '\r', '\u{2028}', '\u{2029}']).collect();
+    let shown: Vec<String> = raw.iter().map(|line| visible(line)).collect();
+    let is_mark = |letter: char| letter == '>' || letter == '|' || letter.is_whitespace();
+    let mut lines = Vec::new();
+    // what the next line takes over from those before it
+    let mut state = Line::default();
+    for ((raw, whole), header) in raw.iter().zip(&shown).zip(reply_chat::headers(&shown)) {
+        if let Some(header) = header {
+            state.message += 1;
+            state.turn += usize::from(header.sender != state.sender);
+            state.sent = Sent::of(header.stamp);
+            header.sender.clone_into(&mut state.sender);
+        }
+        let body = header.map_or(whole.as_str(), |header| header.text);
+        let depth = body.chars().take_while(|letter| is_mark(*letter)).filter(|mark| !mark.is_whitespace()).count();
+        let text = body.trim_start_matches(is_mark).trim_end_matches("<This message was edited>").trim_end();
+        let is_attachment = [("<", ">"), ("[image", "]"), ("[cid:", "]"), ("image omitted", "")]
+            .into_iter()
+            .any(|(start, end)| text.starts_with(start) && text.ends_with(end) && !text.contains(['/', '@']));
+        // WhatsApp starts its own words with a direction mark
+        let is_marked = header.is_some() && raw.contains(": \u{200e}") && number(text, false).is_none();
+        let is_rule = text.chars().count() >= RULE_MIN && text.chars().all(|sign| "-_=*—".contains(sign));
+        let mut line = Line { depth, ..state.clone() };
+        if is_attachment || is_marked || (header.is_some() && text.is_empty()) {
+            whole.trim().clone_into(&mut line.notice);
+        } else if !is_rule {
+            text.clone_into(&mut line.text);
+        }
+        state.is_after_rule = is_rule || (state.is_after_rule && text.is_empty());
+        lines.push(line);
+    }
+    lines
 }
 
-/// The sender and the text of a chat message's first line.
-fn chat_line(line: &str) -> Option<(&str, &str)> {
-    // WhatsApp: "[10:32, 04/01/2027] Ada: …" when copied, and "04/01/2027, 10:32 - Ada: …" when exported
-    let copied = line.strip_prefix('[').and_then(|rest| rest.split_once(']'));
-    let exported = line.split_once(" - ").filter(|(stamp, _)| stamp.matches(char::is_numeric).count() >= 7);
-    if let Some((_, rest)) = copied.or(exported).filter(|(stamp, _)| is_stamp(stamp)) {
-        return rest.split_once(':').filter(|(name, _)| name.len() <= STAMP_MAX).or(copied.map(|_| (rest, "")));
+/// A line like "From: 9am" is no header if it stands between two numbers that follow each other.
+fn keep_inside_answers(lines: &mut [Line<'_>]) {
+    let numbered =
+        lines.iter().enumerate().filter_map(|(at, line)| Some((at, number(&line.text, false)?.0, line.depth)));
+    let numbered: Vec<_> = numbered.collect();
+    for ((from, first, depth), (to, second, next_depth)) in numbered.iter().zip(numbered.iter().skip(1)) {
+        let between = lines.get_mut(*from..*to).unwrap_or_default();
+        let starts_mail =
+            |line: &Line<'_>| line.role == Role::Boundary && (line.text.contains('@') || line.text.ends_with(':'));
+        if first.checked_add(1) == Some(*second) && depth == next_depth && !between.iter().any(starts_mail) {
+            between.iter_mut().for_each(|line| line.role = Role::Text);
+        }
     }
-    // Telegram, Slack and Discord put the name and the time on a line of their own
-    let (name, stamp) = [" [", "  ", " — "].into_iter().find_map(|gap| line.split_once(gap))?;
-    let is_name = name.len() <= STAMP_MAX && name.split(' ').count() <= 3 && !name.contains(char::is_numeric);
-    let stamp = stamp.rsplit(" at ").next()?;
-    (is_name && is_stamp(stamp) && !stamp.contains(['-', '–']) && !stamp.contains(" to ")).then_some((name, ""))
 }
 
 fn split<'a>(text: &str) -> Vec<Line<'a>> {
     let [headers, footers, wrote] = ["words/header", "words/footer", "words/wrote"].map(Phrases::of);
-    let (mut lines, mut sender) = (Vec::<Line<'a>>::new(), String::new());
-    let is_mark = |letter: char| letter == '>' || letter == '|' || letter.is_whitespace();
-    for whole in visible(text).lines() {
-        let chat = chat_line(whole.trim());
-        let whole = chat.map_or(whole, |(_, text)| text);
-        if let Some((name, _)) = chat {
-            name.trim().clone_into(&mut sender);
-        }
-        let depth = whole.chars().take_while(|letter| is_mark(*letter)).filter(|mark| !mark.is_whitespace()).count();
-        let text = whole.trim_start_matches(is_mark).trim_end_matches("<This message was edited>").trim_end();
-        let is_attachment = [("<", ">"), ("[image", "]"), ("[cid:", "]"), ("image omitted", "")]
-            .into_iter()
-            .any(|(start, end)| text.starts_with(start) && text.ends_with(end) && !text.contains(['/', '@']));
-        let text = if is_attachment { "" } else { text };
-        let own = words(text);
-        // Gmail wraps "On …, Ada <ada@example.com> wrote:" anywhere
-        let is_attribution =
-            |text: &str| text.ends_with(':') && text.contains(char::is_numeric) && wrote.occur_in(&words(text));
-        let mut is_boundary = is_attribution(text);
-        if let Some(before) = lines.last_mut().filter(|before| !is_boundary && before.text.split(' ').any(is_stamp))
+    // Gmail wraps "On …, Ada <ada@example.com> wrote:" anywhere
+    let is_attribution =
+        |text: &str| text.ends_with(':') && text.contains(char::is_numeric) && wrote.occur_in(&words(text));
+    let mut lines = Vec::<Line<'a>>::new();
+    for mut line in unwrapped(text) {
+        let text = line.text.as_str();
+        let field = text.split_once(':').map(|(name, _)| words(name)).filter(|name| !name.is_empty());
+        if is_attribution(text) {
+            line.role = Role::Boundary;
+        } else if let Some(before) = lines.last_mut().filter(|before| before.text.split(' ').any(is_stamp))
             && is_attribution(&format!("{} {text}", before.text))
         {
-            (before.role, is_boundary) = (Role::Boundary, true);
-        }
-        let field = text.split_once(':').map(|(name, _)| words(name)).filter(|name| !name.is_empty());
-        is_boundary |= field.is_some_and(|name| headers.make_up(&name))
-            || footers.at_start(&own).is_some()
+            before.role = Role::Boundary;
+            line.role = Role::Boundary;
+        } else if field.is_some_and(|name| headers.make_up(&name))
+            || footers.at_start(&words(text)).is_some()
             || text == "--"
             || text.starts_with("---")
-            || text.starts_with("___");
-        let role = if is_boundary { Role::Boundary } else { Role::Text };
-        lines.push(Line { role, text: text.to_owned(), depth, sender: sender.clone(), starts_message: chat.is_some() });
+            || text.starts_with("___")
+        {
+            line.role = Role::Boundary;
+        }
+        lines.push(line);
     }
+    keep_inside_answers(&mut lines);
     lines
 }
 
@@ -118,22 +164,28 @@ fn words_of(lines: &[Line<'_>]) -> Vec<Word> {
     all
 }
 
-/// Our sentences are found by their words, so it doesn't matter how they were wrapped or which quotes they were given.
-pub(super) fn lines<'a>(text: &str, known: &'a [Question]) -> Vec<Line<'a>> {
-    let mut ours: Vec<(&str, Role<'a>)> = Vec::new();
-    for question in known {
+/// Every sentence that one of our messages may have. Of two with the same words, the first counts.
+fn sentences(ours: &Ours) -> Vec<(String, Role<'_>)> {
+    let mut sentences = Vec::new();
+    for question in &ours.questions {
         let first_sentence = question.text.split("? ").next().unwrap_or_default();
-        ours.extend([question.text.as_str(), first_sentence].map(|text| (text, Role::Question(question))));
+        sentences
+            .extend([question.text.as_str(), first_sentence].map(|text| (text.to_owned(), Role::Question(question))));
     }
     for bank in Bank::all() {
-        ours.extend([
-            (bank.row("message/opening").text, Role::Boundary),
-            (bank.row("message/closing").text, Role::Closing),
-        ]);
+        // older messages name no business
+        sentences.extend([ours.business.as_str(), ""].map(|name| (bank.opening(name), Role::Opening(None))));
+        sentences.extend(ours.other_businesses.iter().map(|name| (bank.opening(name), Role::Opening(Some(name)))));
+        sentences.push((bank.row("message/closing").text.to_owned(), Role::Closing));
     }
+    sentences
+}
+
+/// Our sentences are found by their words, so it doesn't matter how they were wrapped or which quotes they were given.
+pub(super) fn lines<'a>(text: &str, ours: &'a Ours) -> Vec<Line<'a>> {
     let mut by_first_word = HashMap::<String, Vec<(Vec<String>, Role<'a>)>>::new();
-    for (text, role) in ours {
-        let words = words(text);
+    for (text, role) in sentences(ours) {
+        let words = words(&text);
         by_first_word.entry(words.first().cloned().unwrap_or_default()).or_default().push((words, role));
     }
     let mut lines = split(text);
@@ -167,6 +219,9 @@ pub(super) fn lines<'a>(text: &str, known: &'a [Question]) -> Vec<Line<'a>> {
         let parts: Vec<Line<'a>> =
             parts.map(|(line, role, text)| Line { role, text: text.to_owned(), ..line.clone() }).collect();
         lines.splice(*from..=*to, parts);
+    }
+    for (place, line) in lines.iter_mut().enumerate() {
+        line.place = place;
     }
     lines
 }

@@ -3,94 +3,157 @@
 use std::collections::BTreeSet;
 
 use contract::ApiError;
-use contract::client_reviews::{ImportReview, ImportedReview};
-use contract::program::Language;
+use contract::client_reviews::{RecordReview, RecordedReview, SentReview};
 use domain::Reject;
 use domain::document::Typed;
 use domain::document::client_review::{Answer, ClientReview};
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
-use engine_core::errors::bad_field;
-use engine_core::texts::texts;
+use jiff::Timestamp;
 
-use super::{lists, refusal, reply};
+use super::pasted::{self, Message};
+use super::{lists, refusal, standings};
 
-const REPLY_BYTES_MAX: usize = 500_000;
-
-/// The stored review, and the same with the new answers.
-type Answered = (Typed<ClientReview>, ClientReview);
+/// What one call changes in one review.
+struct Change {
+    stored: Typed<ClientReview>,
+    review: ClientReview,
+    /// The numbers that were approved in this call, whether that counts or not.
+    approved: BTreeSet<u32>,
+    unconfirmed: Vec<Answer>,
+}
 
 #[handler]
-async fn import_review(call: &Call, command: ImportReview) -> Result<ImportedReview, ApiError> {
+async fn import_review(call: &Call, command: RecordReview) -> Result<RecordedReview, ApiError> {
     let engine = &call.engine;
+    let Message { reviews, mut other_words } = message(engine, &command).await?;
+    let mut changes = Vec::new();
+    for (stored, answers) in reviews {
+        let rejected = standings::rejected(engine, &stored).await?;
+        let numbers = stored.text.answers.iter().map(|answer| answer.number);
+        let settled = numbers.filter(|number| !rejected.contains_key(number)).collect();
+        let mut review = stored.text.clone();
+        pasted::add_answers(&mut review, &answers, settled);
+        other_words.extend(pasted::unrecorded_comments(&review, &answers));
+        let approved = answers.iter().filter(|answer| answer.approved).map(|answer| answer.number).collect();
+        changes.push(Change { stored, review, approved, unconfirmed: Vec::new() });
+    }
+    let mut undo_steps = Vec::new();
+    for change in &mut changes {
+        if !other_words.is_empty() && !command.confirmed {
+            change.hold_approvals();
+        }
+        change.tick(&command, &other_words.join("\n"), engine.now())?;
+        undo_steps.extend(change.save(engine).await?);
+    }
+    engine.wake.notify_one();
+    undo_steps.reverse();
+    let mut recorded = result(engine, &changes).await?;
+    recorded.other_words = other_words;
+    recorded.undo = undo_steps.first().copied();
+    recorded.undo_steps = undo_steps;
+    Ok(recorded)
+}
+
+/// The reviews that the command is about, with the pasted answers.
+async fn message(engine: &Engine, command: &RecordReview) -> Result<Message, ApiError> {
     let has_numbers =
         [&command.approved, &command.changes_requested, &command.unanswered].iter().any(|list| !list.is_empty());
-    let (stored, mut changed) = match command.review {
-        None if !has_numbers => pasted(engine, &command.reply).await?,
+    match command.review {
+        None if !has_numbers => pasted::read(engine, command.reply.clone()).await,
         Some(id) if command.reply.is_empty() => {
-            ticked(engine, engine.document(id).await?.ok_or(Reject::NotFound)?, &command)?
+            let stored = engine.document(id).await?.ok_or(Reject::NotFound)?;
+            Ok(Message { reviews: vec![(stored, Vec::new())], other_words: Vec::new() })
         }
-        _ => return Err(refusal("Give either `reply`, or `review` with the posts' numbers.")),
-    };
-    changed.answers.sort_by_key(|answer| answer.number);
-    let (review, undo) = match changed == stored.text {
-        true => (stored, None),
-        false => engine.save_document(Some(stored.id), &changed, Some(&stored.text)).await?,
-    };
-    engine.wake.notify_one();
-    Ok(ImportedReview { review: lists::sent(engine, &[review]).await?.pop().ok_or(Reject::NotFound)?, undo })
+        Some(id) if command.confirmed => {
+            let mut message = pasted::read(engine, command.reply.clone()).await?;
+            message.reviews.retain(|(review, _)| review.id == id);
+            if message.reviews.is_empty() { Err(refusal("The reply doesn't answer this review.")) } else { Ok(message) }
+        }
+        _ => Err(refusal("Give either `reply`, or `review` with the posts' numbers.")),
+    }
 }
 
-/// An email may quote replies to earlier reviews, so only the review with the latest reply counts.
-async fn pasted(engine: &Engine, text: &str) -> Result<Answered, ApiError> {
-    let t = engine.texts().client_review;
-    if text.len() > REPLY_BYTES_MAX {
-        return Err(bad_field("reply", t.reply_too_long()));
-    }
-    let replies = reply::read(text).map_err(|reply::Damaged| bad_field("reply", t.reply_damaged()))?;
-    let key = replies.last().ok_or_else(|| bad_field("reply", t.reply_missing()))?.review;
-    let stored = engine.documents::<ClientReview>().await?.into_iter().rfind(|review| reply::key(review.id) == key);
-    let stored = stored.ok_or_else(|| bad_field("reply", t.reply_unknown()))?;
-    let labels = texts(Language::from_tag(&stored.text.language).unwrap_or_default()).client_review;
-    if replies.iter().any(|one| one.review == key && one.is_edited(labels.approved(), labels.changes_requested())) {
-        return Err(bad_field(
-            "reply.numbers",
-            "The reply's numbers were edited. Read it, and record the answers by number.",
-        ));
-    }
-    let mut review = stored.text.clone();
-    for answer in replies.into_iter().filter(|reply| reply.review == key).flat_map(|reply| reply.answers) {
-        // clocks differ, so a request for changes stops an approved post however old it seems
-        let is_news = |known: &Answer| {
-            let only_adds_words =
-                known.approved == answer.approved && known.comment.is_empty() && !answer.comment.is_empty();
-            known.at < answer.at || (known.approved && !answer.approved) || only_adds_words
-        };
-        if review.answer(answer.number).is_none_or(is_news) {
-            review.answers.retain(|known| known.number != answer.number);
-            review.answers.push(answer);
+impl Change {
+    /// Takes the new approvals back out. Requests for changes count at once.
+    fn hold_approvals(&mut self) {
+        for answer in std::mem::take(&mut self.review.answers) {
+            let before = self.stored.text.answer(answer.number);
+            if answer.approved && before.is_none_or(|before| !before.approved) {
+                self.review.answers.extend(before.cloned());
+                self.unconfirmed.push(answer);
+            } else {
+                self.review.answers.push(answer);
+            }
         }
     }
-    Ok((stored, review))
+
+    /// A ticked request for changes without a comment gets the message's other words, which are its reason.
+    fn tick(&mut self, command: &RecordReview, other_words: &str, now: Timestamp) -> Result<(), ApiError> {
+        let mut seen = BTreeSet::new();
+        let lists =
+            [(&command.approved, Some(true)), (&command.changes_requested, Some(false)), (&command.unanswered, None)];
+        for (number, approved) in
+            lists.into_iter().flat_map(|(list, approved)| list.iter().map(move |one| (*one, approved)))
+        {
+            if !self.review.has_number(number) || !seen.insert(number) {
+                return Err(refusal(format!("Give each number once, from 1 to {}.", self.review.posts.len())));
+            }
+            let known = self.review.answer(number);
+            if known.map(|known| known.approved) != approved {
+                let mut comment = known.map(|known| known.comment.clone()).unwrap_or_default();
+                if comment.is_empty() && approved == Some(false) {
+                    comment = other_words.chars().take(Answer::COMMENT_MAX).collect();
+                }
+                let at = known.map_or(now, |known| known.at.max(now));
+                self.review.answers.retain(|answer| answer.number != number);
+                self.review.answers.extend(approved.map(|approved| Answer::new(number, approved, comment, at)));
+            }
+        }
+        self.approved.retain(|number| !seen.contains(number));
+        self.approved.extend(&command.approved);
+        Ok(())
+    }
+
+    /// Returns the undo.
+    async fn save(&mut self, engine: &Engine) -> Result<Option<u64>, ApiError> {
+        self.review.answers.sort_by_key(|answer| answer.number);
+        if self.review == self.stored.text {
+            return Ok(None);
+        }
+        let (saved, undo) = engine.save_document(Some(self.stored.id), &self.review, Some(&self.stored.text)).await?;
+        self.stored = saved;
+        Ok(undo)
+    }
+
+    /// The review as it would be if its held approvals counted, with only those posts.
+    fn only_unconfirmed(&self, mut review: SentReview) -> Option<SentReview> {
+        review.posts.retain_mut(|post| {
+            let Some(answer) = self.unconfirmed.iter().find(|answer| answer.number == post.number) else {
+                return false;
+            };
+            post.approved = Some(true);
+            post.comment.clone_from(&answer.comment);
+            true
+        });
+        (!review.posts.is_empty()).then_some(review)
+    }
 }
 
-fn ticked(engine: &Engine, stored: Typed<ClientReview>, command: &ImportReview) -> Result<Answered, ApiError> {
-    let (mut review, mut seen) = (stored.text.clone(), BTreeSet::new());
-    let lists =
-        [(&command.approved, Some(true)), (&command.changes_requested, Some(false)), (&command.unanswered, None)];
-    for (number, approved) in
-        lists.into_iter().flat_map(|(list, approved)| list.iter().map(move |one| (*one, approved)))
-    {
-        if !review.has_number(number) || !seen.insert(number) {
-            return Err(refusal(format!("Give each number once, from 1 to {}.", review.posts.len())));
-        }
-        let known = stored.text.answer(number);
-        if known.map(|known| known.approved) != approved {
-            let comment = known.map(|known| known.comment.clone()).unwrap_or_default();
-            let at = known.map_or(engine.now(), |known| known.at.max(engine.now()));
-            review.answers.retain(|answer| answer.number != number);
-            review.answers.extend(approved.map(|approved| Answer::new(number, approved, comment, at)));
-        }
+async fn result(engine: &Engine, changes: &[Change]) -> Result<RecordedReview, ApiError> {
+    let mut reviews = Vec::new();
+    let mut unconfirmed = Vec::new();
+    let mut still_rejected = Vec::new();
+    for change in changes {
+        let sent = lists::sent(engine, std::slice::from_ref(&change.stored)).await?.pop().ok_or(Reject::NotFound)?;
+        unconfirmed.extend(change.only_unconfirmed(sent.clone()));
+        reviews.push(sent);
+        let rejected = standings::rejected(engine, &change.stored).await?.into_iter();
+        still_rejected.extend(rejected.filter(|(number, _)| change.approved.contains(number)).map(|(_, post)| post));
     }
-    Ok((stored, review))
+    let mut recorded = RecordedReview::from(reviews.pop().ok_or(Reject::NotFound)?);
+    recorded.other_reviews = reviews;
+    recorded.unconfirmed = unconfirmed;
+    recorded.still_rejected = still_rejected;
+    Ok(recorded)
 }

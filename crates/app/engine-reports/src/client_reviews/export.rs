@@ -131,10 +131,10 @@ async fn chosen(client: &Call, persona: PersonaId, command: &ExportReview) -> Re
     }
 }
 
-/// In the post's own time zone.
-fn local(engine: &Engine, (at, post): &Timed) -> Option<Zoned> {
-    let own = post.schedule.as_ref().and_then(|schedule| schedule.at.in_tz(&schedule.zone).ok());
-    own.or_else(|| at.map(|at| at.to_zoned(engine.time_zone())))
+/// In the time zone that the post is scheduled or planned in.
+fn local(engine: &Engine, (schedule, _): &Timed) -> Option<Zoned> {
+    let schedule = schedule.as_ref()?;
+    Some(schedule.at.in_tz(&schedule.zone).unwrap_or_else(|_| schedule.at.to_zoned(engine.time_zone())))
 }
 
 async fn items(client: &Call, posts: &[Timed], language: Language) -> Result<Vec<Item>, ApiError> {

@@ -1,38 +1,43 @@
 //! What can be sent to a client, what was sent, and what came of it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use contract::ApiError;
 use contract::client_reviews::{
-    ClientPost, ClientPosts, ListClientPosts, ListClientReviews, PreviewReview, ReviewPreview, SentPost, SentReview,
-    SentReviews,
+    ClientPost, ListClientReviews, PreviewReview, ReviewPreview, SentPost, SentReview, SentReviews,
 };
 use contract::language::DetectLanguage;
 use contract::program::Language;
 use domain::account::Account;
 use domain::document::Typed;
-use domain::document::client_decisions::ClientState;
 use domain::document::client_policy::ClientPolicy;
 use domain::document::client_review::{ClientReview, ShownPost};
 use domain::document::planned_draft::PlannedDraft;
 use domain::id::{PersonaId, PostId};
 use domain::post::{Post, PostStatus};
 use domain::repost::Original;
+use domain::schedule::Schedule;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::{bad_field, storage};
 use engine_core::lines::Accounts;
-use engine_delivery::clients::{Clients, Standing};
+use engine_delivery::clients::Clients;
 use jiff::civil::Date;
 use jiff::{Timestamp, ToSpan as _};
 use store::{Order, PostFilter};
+
+use super::standings::client_post;
 
 const REVIEWS_LISTED: usize = 30;
 /// Posts of one persona in a list, earliest first.
 const POSTS_LISTED: u32 = 200;
 
 /// A post with its scheduled or planned time.
-pub(super) type Timed = (Option<Timestamp>, Post);
+pub(super) type Timed = (Option<Schedule>, Post);
+
+fn instant((schedule, _): &Timed) -> Option<Timestamp> {
+    schedule.as_ref().map(|schedule| schedule.at)
+}
 
 /// The call narrowed to the client.
 pub(super) async fn for_client(call: &Call, persona: Option<PersonaId>) -> Result<(Call, PersonaId), ApiError> {
@@ -40,12 +45,12 @@ pub(super) async fn for_client(call: &Call, persona: Option<PersonaId>) -> Resul
     Ok((call.for_persona(Some(persona)).await?, persona))
 }
 
-fn unpublished(persona: Option<PersonaId>) -> PostFilter {
+pub(super) fn unpublished(persona: Option<PersonaId>) -> PostFilter {
     let statuses = PostStatus::ALL.into_iter().filter(|one| !matches!(one, PostStatus::Draft | PostStatus::Published));
     PostFilter { owner: persona, statuses: statuses.collect(), ..PostFilter::default() }
 }
 
-async fn ids(engine: &Engine, filter: &PostFilter) -> Result<Vec<PostId>, ApiError> {
+pub(super) async fn ids(engine: &Engine, filter: &PostFilter) -> Result<Vec<PostId>, ApiError> {
     let page = engine.store.posts_page(filter, Order::DueFirst, None, POSTS_LISTED).await.map_err(storage)?;
     Ok(page.rows.iter().map(|row| row.id).collect())
 }
@@ -56,7 +61,7 @@ pub(super) async fn sendable(client: &Call, ids: &[PostId]) -> Result<Vec<Timed>
     let plans: Vec<_> = ids.iter().copied().map(PlannedDraft::id).collect();
     let plans = store.documents_by_id(&plans).await.map_err(storage)?;
     let plans: BTreeMap<_, _> =
-        plans.iter().filter_map(|plan| Some((plan.id, plan.read::<PlannedDraft>()?.text.time()?.at))).collect();
+        plans.iter().filter_map(|plan| Some((plan.id, plan.read::<PlannedDraft>()?.text.time()?))).collect();
     let mut posts = Vec::new();
     for post in store.posts(ids).await.map_err(storage)?.into_values() {
         let is_open = !post.deleted && post.status != PostStatus::Published && post.id.is_listed();
@@ -65,11 +70,11 @@ pub(super) async fn sendable(client: &Call, ids: &[PostId]) -> Result<Vec<Timed>
             && !shown_accounts(client, &post, &accounts).is_empty()
             && !is_early_repost(client, &post).await?
         {
-            let planned = plans.get(&PlannedDraft::id(post.id)).copied();
-            posts.push((post.schedule.as_ref().map(|schedule| schedule.at).or(planned), post));
+            let planned = plans.get(&PlannedDraft::id(post.id)).cloned();
+            posts.push((post.schedule.clone().or(planned), post));
         }
     }
-    posts.sort_by_key(|(at, post)| (at.unwrap_or(Timestamp::MAX), post.id));
+    posts.sort_by_key(|timed| (instant(timed).unwrap_or(Timestamp::MAX), timed.1.id));
     Ok(posts)
 }
 
@@ -101,7 +106,7 @@ pub(super) async fn in_period(client: &Call, from: Option<Date>, to: Option<Date
         found.extend(plan.text.post.filter(|_| (from..to).contains(&plan.text.time().map(|time| time.at))));
     }
     let mut posts = sendable(client, &found).await?;
-    posts.retain(|(at, _)| (from..to).contains(at));
+    posts.retain(|timed| (from..to).contains(&instant(timed)));
     Ok(posts)
 }
 
@@ -115,86 +120,19 @@ pub(super) async fn language(client: &Call, posts: &[Timed]) -> Result<Language,
     Ok(detected.and_then(|code| Language::from_tag(code.as_str())).unwrap_or(client.engine.settings().language))
 }
 
-async fn client_post(
-    engine: &Engine,
-    reviews: &[Typed<ClientReview>],
-    post: &Post,
-    standing: Standing,
-) -> Result<ClientPost, ApiError> {
-    let answered = standing.entry.filter(|entry| entry.approved.is_some());
-    let answer =
-        answered.and_then(|entry| reviews.iter().find(|one| one.id == entry.review)?.text.answer(entry.number));
-    let reported_by = match answered {
-        Some(entry) => engine.name_of(entry.reported_by).await?,
-        None => None,
-    };
-    Ok(ClientPost {
-        post: post.id,
-        persona: standing.client,
-        title: post.draft.shown_title(),
-        due_at: post.schedule.as_ref().map(|schedule| schedule.at),
-        state: standing.state,
-        stopped: standing.stops,
-        review: standing.entry.map(|entry| entry.review),
-        comment: answer.map(|answer| answer.comment.clone()).unwrap_or_default(),
-        reported_by,
-    })
-}
-
 #[handler]
 async fn preview_review(call: &Call, command: PreviewReview) -> Result<ReviewPreview, ApiError> {
     let (engine, (client, persona)) = (&call.engine, for_client(call, command.persona).await?);
     let (found, accounts) = (in_period(&client, command.from, command.to).await?, engine.accounts().await?);
     let clients = Clients::load(engine, &accounts, found.iter().map(|(_, post)| post).collect()).await?;
     let (reviews, mut posts) = (client.documents::<ClientReview>().await?, Vec::new());
-    for (due_at, post) in &found {
-        let listed = client_post(engine, &reviews, post, clients.standing(post, persona)).await?;
-        posts.push(ClientPost { due_at: *due_at, ..listed });
+    for timed @ (_, post) in &found {
+        let listed = client_post(engine, &reviews, post, &clients.standing(post, persona)).await?;
+        posts.push(ClientPost { due_at: instant(timed), ..listed });
     }
     let policy = engine.document::<ClientPolicy>(ClientPolicy::id_of(persona)).await?;
     let required = policy.is_some_and(|policy| policy.text.required);
     Ok(ReviewPreview { posts, language: language(&client, &found).await?, required })
-}
-
-#[handler]
-async fn list_client_posts(call: &Call, command: ListClientPosts) -> Result<ClientPosts, ApiError> {
-    let (engine, mut listed) = (&call.engine, ClientPosts::new());
-    let (reviews, policies) = (call.documents::<ClientReview>().await?, call.documents::<ClientPolicy>().await?);
-    if reviews.is_empty() && policies.is_empty() {
-        return Ok(listed);
-    }
-    let mut wanted = Vec::from_iter(command.post);
-    if wanted.is_empty() {
-        let sent: BTreeSet<_> = reviews.iter().flat_map(|review| &review.text.posts).map(|shown| shown.post).collect();
-        for chunk in Vec::from_iter(sent).chunks(1_000) {
-            let statuses = engine.store.statuses(chunk).await.map_err(storage)?;
-            wanted
-                .extend(statuses.into_iter().filter(|(_, status)| *status != PostStatus::Published).map(|(id, _)| id));
-        }
-        for policy in &policies {
-            if policy.text.required {
-                wanted.extend(ids(engine, &unpublished(policy.text.persona)).await?);
-            }
-        }
-    }
-    let (mut posts, accounts) = (engine.store.posts(&wanted).await.map_err(storage)?, engine.accounts().await?);
-    posts.retain(|_, post| {
-        !post.deleted && post.status != PostStatus::Published && call.owns(post.draft.persona, &post.owners)
-    });
-    let clients = Clients::load(engine, &accounts, posts.values().collect()).await?;
-    for post in posts.values() {
-        let standing = clients
-            .of(post)
-            .into_iter()
-            .filter(|client| call.persona().is_none_or(|chosen| chosen == *client))
-            .map(|client| clients.standing(post, client))
-            .filter(|one| one.stops || one.entry.is_some())
-            .max_by_key(|one| (one.stops, one.state != ClientState::Approved));
-        if let Some(standing) = standing {
-            listed.insert(post.id, client_post(engine, &reviews, post, standing).await?);
-        }
-    }
-    Ok(listed)
 }
 
 #[handler]

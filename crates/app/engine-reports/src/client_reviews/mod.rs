@@ -4,10 +4,14 @@ mod answers;
 mod content;
 mod export;
 mod lists;
+mod message;
+mod other_words;
 mod page;
+mod pasted;
 mod pdf;
 mod pictures;
 mod reply;
+mod standings;
 
 use std::collections::BTreeSet;
 

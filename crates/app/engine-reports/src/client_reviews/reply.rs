@@ -4,12 +4,13 @@
 //! code is four bits: eight name the review, eight the time and two the number of posts. Then come two bits for each post, and four
 //! letters of checksum. Consonants spell no words, and phones don't take them for numbers to call.
 
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD as BASE64;
+use std::ops::Range;
+
 use domain::document::client_review::Answer;
 use domain::id::DocumentId;
-use html_tokens::Token;
 use jiff::Timestamp;
+
+use super::message;
 
 const PREFIX: &str = "REF1";
 const LETTERS: &str = "BCDFGHJKLMNPQRST";
@@ -19,16 +20,36 @@ const CHECKSUM: usize = 4;
 const RECOGNISED_FROM: usize = 5;
 
 #[derive(Debug)]
+pub(super) struct Pasted {
+    /// As [`message::plain`] returns it. The replies' positions refer to this.
+    pub text: String,
+    /// Oldest first.
+    pub replies: Vec<Reply>,
+}
+
+#[derive(Debug)]
 pub(super) struct Reply {
     /// The [`key`] of its review.
     pub review: u32,
     at: Timestamp,
+    posts: u32,
     pub answers: Vec<Answer>,
     /// The text before the comments, without white space.
     summary: String,
+    /// The end of the reply before it, or the start of the text.
+    pub start: usize,
+    /// Those that are whole in `answers`.
+    pub comments: Vec<Range<usize>>,
+    pub code: Range<usize>,
 }
 
 impl Reply {
+    /// The posts that it approves, rejects or leaves open.
+    pub fn numbers(&self, approved: Option<bool>) -> Vec<u32> {
+        let verdict = |number: u32| self.answers.iter().find(|one| one.number == number).map(|one| one.approved);
+        (1..=self.posts).filter(|number| verdict(*number) == approved).collect()
+    }
+
     /// Whether the numbers after these labels differ from the code's, because the client edited them in the email.
     pub fn is_edited(&self, approved: &str, changes_requested: &str) -> bool {
         let written = [approved, changes_requested].map(|label| {
@@ -36,13 +57,7 @@ impl Reply {
             let list = rest.split(|c: char| !c.is_ascii_digit() && c != ',').next()?;
             Some(list.split(',').filter_map(|number| number.parse().ok()).collect::<Vec<u32>>())
         });
-        let coded = [true, false].map(|verdict| {
-            self.answers
-                .iter()
-                .filter(|answer| answer.approved == verdict)
-                .map(|answer| answer.number)
-                .collect::<Vec<_>>()
-        });
+        let coded = [true, false].map(|verdict| self.numbers(Some(verdict)));
         written.iter().any(Option::is_some) && written.map(Option::unwrap_or_default) != coded
     }
 }
@@ -55,15 +70,16 @@ pub(super) fn key(review: DocumentId) -> u32 {
     review.uuid().as_bytes().iter().fold(0_u32, |sum, byte| sum.wrapping_mul(16_777_619) ^ u32::from(*byte))
 }
 
-/// Oldest first.
-pub(super) fn read(pasted: &str) -> Result<Vec<Reply>, Damaged> {
+pub(super) fn read(pasted: &str) -> Result<Pasted, Damaged> {
     let pasted = pasted.replace("\r\n", "\n").replace('\r', "\n");
-    let mut replies = find(&plain(&pasted))?;
+    let mut text = message::plain(&pasted);
+    let mut replies = find(&text)?;
     if replies.is_empty() {
-        replies = find(&plain(&base64_parts(&pasted)))?;
+        text = message::plain(&message::with_base64_decoded(&pasted));
+        replies = find(&text)?;
     }
     replies.sort_by_key(|reply| reply.at);
-    Ok(replies)
+    Ok(Pasted { text, replies })
 }
 
 fn find(text: &str) -> Result<Vec<Reply>, Damaged> {
@@ -73,21 +89,22 @@ fn find(text: &str) -> Result<Vec<Reply>, Damaged> {
         .filter(|(_, c)| c.is_ascii_alphanumeric())
         .map(|(at, c)| (at, c.to_ascii_uppercase()))
         .unzip();
-    let (mut replies, mut start) = (Vec::new(), 0);
+    let mut replies: Vec<Reply> = Vec::new();
     for (at, _) in signs.match_indices(PREFIX) {
         let rest = signs.get(at + PREFIX.len()..).unwrap_or_default();
         let digits: Vec<u32> = rest.chars().map_while(|c| u32::try_from(LETTERS.find(c)?).ok()).collect();
-        let end = offsets.get(at).copied().unwrap_or_default();
-        let before = text.get(start..end).unwrap_or_default();
-        if digits.len() >= RECOGNISED_FROM || before.ends_with('[') {
-            replies.push(decode(&digits, before).ok_or(Damaged)?);
-            start = end;
+        let offsets = offsets.get(at..).unwrap_or_default();
+        let is_bracketed = offsets.first().and_then(|first| text.get(..*first)).is_some_and(|all| all.ends_with('['));
+        if digits.len() >= RECOGNISED_FROM || is_bracketed {
+            let start = replies.last().map_or(0, |last| last.code.end);
+            replies.push(decode(&digits, offsets, text, start).ok_or(Damaged)?);
         }
     }
     Ok(replies)
 }
 
-fn decode(digits: &[u32], before: &str) -> Option<Reply> {
+/// `offsets` has the positions of the code's letters in `text`, from its prefix on.
+fn decode(digits: &[u32], offsets: &[usize], text: &str, start: usize) -> Option<Reply> {
     let value =
         |from: usize, count: usize| Some(digits.get(from..from + count)?.iter().fold(0_u32, |sum, one| sum * 16 + one));
     let (review, seconds, posts) = (value(0, 8)?, value(8, 8)?, value(16, 2)?);
@@ -96,65 +113,60 @@ fn decode(digits: &[u32], before: &str) -> Option<Reply> {
         return None;
     }
     let at = Timestamp::from_second(seconds.into()).ok()?;
+    let code = bracketed(text, *offsets.first()?..offsets.get(PREFIX.len() + checked.len() + CHECKSUM - 1)? + 1);
+    let before = text.get(start..code.start)?;
+    let found = comments(before, start);
     let verdicts = checked.iter().skip(HEAD).flat_map(|digit| [digit / 4, digit % 4]);
-    let comments: Vec<_> = before.split("[#").skip(1).filter_map(comment).collect();
-    let answers = (1..=posts).zip(verdicts).filter(|(_, verdict)| *verdict != 0).map(|(number, verdict)| {
-        let words = comments.iter().rfind(|(of, _)| *of == number).map_or("", |(_, words)| words);
-        Answer::new(number, verdict == 1, words.chars().take(Answer::COMMENT_MAX).collect(), at)
-    });
-    let summary = before.split("] “").next()?.split("] \"").next()?.split_whitespace().collect();
-    Some(Reply { review, at, answers: answers.collect(), summary })
-}
-
-/// Reads `3] “…”`. What follows the closing quotation mark is a chat's name and time, or the code's bracket.
-fn comment(text: &str) -> Option<(u32, &str)> {
-    let (number, rest) = text.split_once(']')?;
-    let quoted = rest.trim().strip_prefix(['“', '"']).and_then(|rest| rest.rsplit_once(['”', '"']));
-    Some((number.trim().parse().ok()?, quoted.map_or(rest.trim_end_matches('['), |(words, _)| words).trim()))
-}
-
-/// One line, without a message's encoding, markup and quoting.
-fn plain(text: &str) -> String {
-    let is_encoded = ["=E2=80=9C", "] =93", "=20\n", "=\n"].iter().any(|sign| text.contains(sign));
-    let text = if is_encoded { quoted_printable(text) } else { text.to_owned() };
-    let lines = text
-        .lines()
-        .map(|line| line.trim_start_matches(|c: char| c.is_whitespace() || ">|\u{200e}\u{feff}".contains(c)));
-    let text = lines.collect::<Vec<_>>().join(" ");
-    // a tag inside a comment is the client's own text
-    let is_html = text.split_once("[REF1").is_some_and(|(before, _)| before.trim_end().ends_with('>'));
-    let text = if is_html { without_markup(&text) } else { text };
-    text.split_whitespace().collect::<Vec<_>>().join(" ")
-}
-
-/// RFC 2045, section 6.7.
-fn quoted_printable(text: &str) -> String {
-    let joined = text.replace("=\n", "");
-    let mut pieces = joined.split('=');
-    let mut bytes = pieces.next().unwrap_or_default().as_bytes().to_vec();
-    for piece in pieces {
-        let escaped = piece.split_at_checked(2).and_then(|(hex, rest)| Some((u8::from_str_radix(hex, 16).ok()?, rest)));
-        let (byte, rest) = escaped.unwrap_or((b'=', piece));
-        bytes.push(byte);
-        bytes.extend(rest.bytes());
+    let mut answers = Vec::new();
+    let mut comments = Vec::new();
+    for (number, verdict) in (1..=posts).zip(verdicts).filter(|(_, verdict)| *verdict != 0) {
+        let comment = found.iter().rfind(|comment| comment.number == number);
+        let words = comment.map_or("", |comment| &comment.words);
+        let kept: String = words.chars().take(Answer::COMMENT_MAX).collect();
+        comments.extend(comment.filter(|_| kept == words).and_then(|comment| comment.place.clone()));
+        answers.push(Answer::new(number, verdict == 1, kept, at));
     }
-    tabular::read_text(&bytes).unwrap_or(joined)
+    let summary = before.split("[#").next()?.split_whitespace().collect();
+    Some(Reply { review, at, posts, answers, summary, start, comments, code })
 }
 
-/// The Base64 bodies in a message's source.
-fn base64_parts(text: &str) -> String {
-    let parts = text.split("\n\n").filter_map(|part| {
-        let body: String = part.lines().take_while(|line| !line.starts_with("--")).map(str::trim).collect();
-        tabular::read_text(&BASE64.decode(body).ok().filter(|bytes| bytes.len() > HEAD)?).ok()
-    });
-    parts.collect::<Vec<_>>().join("\n")
+/// The same place with the square brackets that are around it.
+fn bracketed(text: &str, Range { start, end }: Range<usize>) -> Range<usize> {
+    let opening = text.get(..start).and_then(|before| before.trim_end().strip_suffix('['));
+    let closing = text.get(end..).and_then(|after| after.trim_start().strip_prefix(']'));
+    opening.map_or(start, str::len)..closing.map_or(end, |after| text.len() - after.len())
 }
 
-fn without_markup(html: &str) -> String {
-    let pieces = html_tokens::tokens(html.as_bytes()).map(|token| match token {
-        Token::String(text) => String::from_utf8_lossy(&text).into_owned(),
-        Token::Error(_) => String::new(),
-        _ => " ".to_owned(),
+struct Comment {
+    number: u32,
+    words: String,
+    /// `None` without quotation marks, because the page didn't write it like that.
+    place: Option<Range<usize>>,
+}
+
+/// Reads each `[#3] “…”` in `text`, which is at the position `start`.
+fn comments(text: &str, start: usize) -> Vec<Comment> {
+    let pieces = text.match_indices("[#").zip(text.split("[#").skip(1));
+    let comments = pieces.filter_map(|((at, mark), piece)| {
+        let (number, rest) = piece.split_once(']')?;
+        let quoted = rest.trim_start().strip_prefix(['“', '"']).and_then(split_at_closing_mark);
+        let words = quoted.map_or(rest, |(words, _)| words);
+        let place = quoted.map(|(_, after)| start + at..start + at + mark.len() + piece.len() - after.len());
+        Some(Comment { number: number.trim().parse().ok()?, words: message::single_spaced(words), place })
     });
-    pieces.collect()
+    comments.collect()
+}
+
+/// A comment may contain quotation marks, and so may words after it. It ends with the first line that balances its marks, or
+/// else at the last one.
+fn split_at_closing_mark(text: &str) -> Option<(&str, &str)> {
+    let mut open = 1_i32;
+    for (at, mark) in text.match_indices(['“', '”']) {
+        open += if mark == "“" { 1 } else { -1 };
+        let after = text.get(at + mark.len()..)?;
+        if open == 0 && after.starts_with('\n') {
+            return Some((text.get(..at)?, after));
+        }
+    }
+    text.rsplit_once(['”', '"'])
 }
