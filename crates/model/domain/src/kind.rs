@@ -67,7 +67,19 @@ impl PostKind {
     }
 }
 
+/// Marks a plain post that was a planned draft until a colleague's draft took its slot.
+const DISPLACED: [u8; 4] = *b"left";
+
 impl PostId {
+    /// `bits` is a derived UUID (version 8), whose last four bytes are replaced.
+    pub(crate) const fn with_displaced_marker(bits: Uuid) -> Self {
+        Self::new(Uuid::from_u128((bits.as_u128() & (u128::MAX << 32)) | u32::from_be_bytes(DISPLACED) as u128))
+    }
+
+    pub(crate) fn has_displaced_marker(self) -> bool {
+        self.uuid().get_version_num() == 8 && self.uuid().as_bytes().ends_with(&DISPLACED)
+    }
+
     #[doc(hidden)]
     pub const fn kind(self) -> PostKind {
         let [.., a, b, c, d] = self.uuid().into_bytes();

@@ -26,6 +26,8 @@ pub mod approval;
 pub mod assist;
 pub mod automation;
 pub mod captions;
+#[cfg(apply)]
+pub mod clearance;
 pub mod clip;
 pub mod comment;
 #[cfg(apply)]
@@ -54,6 +56,7 @@ pub mod network;
 pub mod owners;
 pub mod people;
 pub mod plan;
+pub mod planning;
 #[cfg(feature = "planted")]
 pub mod planted;
 pub mod post;
@@ -61,6 +64,8 @@ pub mod privacy;
 pub mod queue;
 pub mod record;
 pub mod reject;
+#[cfg(apply)]
+pub mod release;
 pub mod reminder;
 pub mod reply;
 pub mod repost;

@@ -15,6 +15,7 @@ mod disk;
 mod line;
 mod network;
 mod office;
+pub mod planning;
 mod random;
 mod story;
 

@@ -2,7 +2,7 @@
 
 use anyhow::Result;
 use contract::{Access, TABLE};
-use domain::planted::plant;
+use domain::planted::{Planted, plant};
 use sim::delivery::commands::{NOT_PLAYED, PLAYED, UNRELATED};
 use sim::delivery::{Simulator, can_find, faults, is_supported};
 use sim::{Seen, run, temporary_folder};
@@ -32,6 +32,30 @@ async fn nothing_must_not_be_and_a_seed_tells_the_same_story_twice() -> Result<(
         }
         assert_eq!(traces.first(), traces.last(), "seed {seed}");
     }
+    Ok(())
+}
+
+#[tokio::test]
+async fn offline_planning_loses_nobodys_words_unless_a_guard_is_taken_out() -> Result<()> {
+    const PLANNING_SEEDS: u64 = 12;
+    let _turn = ONE_AT_A_TIME.lock().await;
+    let place = temporary_folder()?;
+    let empty = place.path().join("empty");
+    store::Store::open(&empty, jiff::Timestamp::UNIX_EPOCH).await?.close().await;
+    let first_wrong = async |fault: Option<Planted>| {
+        plant(fault);
+        for seed in 1..=PLANNING_SEEDS {
+            let ended = sim::planning::run(seed, &place.path().join(format!("{fault:?}-{seed}")), &empty).await?;
+            if let Some(wrong) = ended.wrong {
+                return anyhow::Ok(Some(format!("seed {seed}: {wrong}\n{}", ended.trace)));
+            }
+        }
+        Ok(None)
+    };
+    let unguarded = first_wrong(Some(Planted::SlotsAreNotGuarded)).await;
+    let dropped = first_wrong(Some(Planted::DisplacedIsDropped)).await;
+    assert_eq!(first_wrong(None).await?, None);
+    assert!(unguarded?.is_some() && dropped?.is_some());
     Ok(())
 }
 

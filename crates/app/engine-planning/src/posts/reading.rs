@@ -11,6 +11,7 @@ use contract::{ApiError, Code};
 use domain::account::Health;
 use domain::entry::Entry;
 use domain::job::JobState;
+use domain::planning::is_displaced;
 use domain::post::PostStatus;
 use domain::{Key, Record};
 use engine_core::dispatch::{Call, handler};
@@ -31,6 +32,8 @@ use crate::entries::entries_between;
 use crate::queues::free_in_calendar;
 
 const DRAFTS_SHOWN: u32 = 5;
+/// Among this many of the newest drafts, those that lost their slot to a colleague are shown too.
+const DISPLACED_AMONG: u32 = 100;
 const WAITING_SHOWN: u32 = 50;
 const HELD_SHOWN: u32 = 50;
 const DAYS_MAX: i32 = 366;
@@ -143,7 +146,9 @@ async fn get_today(call: &Call, _: GetToday) -> Result<Today, ApiError> {
     };
     let drafts = PostFilter { statuses: vec![PostStatus::Draft], ..call.post_filter() };
     let draft_count = store.posts_count(&drafts).await.map_err(storage)?;
-    let drafts = first(call, &drafts, Order::Changed, DRAFTS_SHOWN).await?;
+    let among = if call.engine.team.is_some() { DISPLACED_AMONG } else { DRAFTS_SHOWN };
+    let drafts = (0..).zip(first(call, &drafts, Order::Changed, among).await?);
+    let drafts = drafts.filter(|(at, row)| *at < DRAFTS_SHOWN || is_displaced(row.id)).map(|(_, row)| row).collect();
     let published = published(call, today, &tz).await?;
     let beside = call.engine.beside(&accounts).await?;
     let lines = |rows: Vec<store::PostRow>| rows.into_iter().map(|row| line(row, &beside)).collect();

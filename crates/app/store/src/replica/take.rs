@@ -5,6 +5,7 @@ use jiff::Timestamp;
 use sea_orm::{ConnectionTrait, DatabaseConnection, DatabaseTransaction, QueryResult, Statement};
 use uuid::Uuid;
 
+use super::displaced::Claims;
 use super::pending;
 use super::replay::replay;
 use super::{Replica, shadow, signed, statement};
@@ -170,11 +171,14 @@ where
     F: FnMut(&WorkingSet, &Mutation, Timestamp) -> Step<Result<WriteSet, Reject>>,
 {
     let db = mutate::begin(connection).await?;
+    let claims = Claims::read(&db).await?;
     let mut taken = take_confirmed(&db, pulled, now).await?;
-    let mut waiting = pending::all(&db).await?;
-    // what the server has decided on is in what came, or was refused: it waits here until the answer comes, which got lost
-    waiting.retain(|pending| pending.n > pulled.last_n);
-    taken.touched.extend(replay(&db, &waiting, decide).await?);
+    taken.touched.extend(replay(&db, &undecided(&db, pulled).await?, decide).await?);
+    if let Some(settled) = claims.keep_displaced(&db, now).await? {
+        taken.refused = taken.refused.saturating_sub(settled);
+        shadow::lift(&db, &BTreeSet::new()).await?;
+        taken.touched.extend(replay(&db, &undecided(&db, pulled).await?, decide).await?);
+    }
     // refused here, and taken from a copy of this profile: the id of a post is that of its beginning alone
     let taken_elsewhere =
         "DELETE FROM attention WHERE name = 'create_post' AND body ->> '$.post' IN (SELECT id FROM post)";
@@ -183,6 +187,13 @@ where
     db.execute_raw(statement("UPDATE replica SET cursor = ?, epoch = ?, last_n = max(last_n, ?)", values)).await?;
     db.commit().await?;
     Ok(taken)
+}
+
+async fn undecided(db: &DatabaseTransaction, pulled: &Pulled) -> Result<Vec<pending::Pending>, StoreError> {
+    let mut waiting = pending::all(db).await?;
+    // what the server has decided on is in what came, or was refused: it waits here until the answer comes, which got lost
+    waiting.retain(|pending| pending.n > pulled.last_n);
+    Ok(waiting)
 }
 
 /// Replaces the results of pending changes with the server's state.

@@ -34,16 +34,8 @@ pub struct Learned {
 
 /// The proposal that a draft is, or that it was edited from.
 pub fn current<'a>(proposals: &'a [Proposal], draft: &Draft) -> Option<&'a Proposal> {
-    let hash = Proposal::hash_of(draft);
-    proposals.iter().rfind(|proposal| proposal.hash == hash).or_else(|| {
-        let now = BTreeSet::from_iter(words(&draft.base.words()));
-        proposals.iter().max_by_key(|proposal| {
-            let then = BTreeSet::from_iter(words(&proposal.text));
-            let likeness = 100 * then.intersection(&now).count() / then.union(&now).count().max(1);
-            // a text that was written anew resembles none of them, and comes from the newest
-            (proposal.topic.source.title == draft.title, if likeness < 30 { 0 } else { likeness })
-        })
-    })
+    // a text that was written anew resembles none of them, and comes from the newest
+    domain::planning::origin(proposals, draft).or(proposals.last())
 }
 
 /// A draft that was kept: the proposed text and the user's.

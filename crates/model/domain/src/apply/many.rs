@@ -36,6 +36,9 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
                 if change.signs_off() && !old.deleted {
                     as_seen(context, old, seen.get(post).copied())?;
                 }
+                if *change == PostsChange::Delete {
+                    super::planned::check_deletion(set, old, seen.get(post).copied())?;
+                }
                 one(context, set, old, change, keys).map(|writes| with_keys_used(old, writes))
             })
         }

@@ -3,6 +3,7 @@
 mod accounts;
 mod approvals;
 mod automations;
+pub(crate) mod clearance;
 mod clients;
 mod comments;
 mod delivery;
@@ -19,8 +20,10 @@ mod moved;
 mod owners;
 mod people;
 mod plan;
+mod planned;
 mod posts;
 mod queues;
+mod rejections;
 mod remote_scheduling;
 mod replies;
 mod reposts;
@@ -51,6 +54,7 @@ use crate::post::Post;
 use crate::queue::Queue;
 use crate::record::{Key, ReadSet, Record, WorkingSet, WriteSet};
 use crate::reject::{Field, Reject};
+use crate::release::Release;
 use crate::series::Series;
 use crate::snippet::Snippet;
 use crate::team::Member;
@@ -116,19 +120,23 @@ pub enum Step<T> {
 
 /// Decides what `mutation` does to the records in `set`: these writes, or this refusal. Depends on its arguments alone.
 pub fn apply(context: &Context, set: &WorkingSet, mutation: &Mutation) -> Step<Result<WriteSet, Reject>> {
-    decide(context, set, mutation, false)
+    decide(context, set, mutation, Release::Current)
 }
 
 /// [`apply`] with the rules of 0.4, to replay its logs. With an earlier [`Edition`] it is the same as [`apply`].
-// not an `Edition`, because a new variant would break callers' matches
 #[doc(hidden)]
 pub fn apply_0_4(context: &Context, set: &WorkingSet, mutation: &Mutation) -> Step<Result<WriteSet, Reject>> {
-    decide(context, set, mutation, true)
+    decide(context, set, mutation, Release::V0_4)
 }
 
-fn decide(context: &Context, set: &WorkingSet, mutation: &Mutation, as_0_4: bool) -> Step<Result<WriteSet, Reject>> {
+pub(crate) fn decide(
+    context: &Context,
+    set: &WorkingSet,
+    mutation: &Mutation,
+    release: Release,
+) -> Step<Result<WriteSet, Reject>> {
     let decided = View::of(context, set, mutation).and_then(|view| {
-        let view = view.replaying_0_4(as_0_4);
+        let view = view.replaying(release);
         let mut writes = rules(context, view, mutation)?;
         context.edition.adjust(set, mutation, &mut writes);
         replies::keep_apart(mutation, &writes)?;
@@ -141,6 +149,7 @@ fn decide(context: &Context, set: &WorkingSet, mutation: &Mutation, as_0_4: bool
         writes.extend(owners::consequences(view, mutation, &writes)?);
         writes.extend(documents::file_texts(view, mutation, &writes)?);
         writes.extend(clients::follow(view, mutation, &writes)?);
+        writes.extend(rejections::follow(view, mutation, &writes)?);
         Ok(writes)
     });
     match decided {

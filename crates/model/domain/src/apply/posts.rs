@@ -38,6 +38,7 @@ pub(super) fn apply(context: &Context, set: View<'_>, mutation: &Mutation) -> De
             if since.saves == 0 && (old.version != *read || old.draft != since.base) {
                 return Err(Reject::Stale { read: *read, current: old.version }.into());
             }
+            super::planned::check_edit(set, old, *read, draft, since)?;
             // not by the version: two desks count to the same number, and what stands there is another text
             let changed = match old.draft == since.base {
                 true => Post { draft: draft.clone(), ..touched(old, context.now) },

@@ -9,7 +9,7 @@ impl Mutation {
     pub const fn is_by_program(&self) -> bool {
         match self {
             Self::Automate(change) => return !change.is_by_person(),
-            // another computer may have filled the slot, or written its draft, first
+            // another computer may have filled the slot first; the store keeps a person's draft that loses it
             Self::CreatePost { post, .. } | Self::DraftIdea { post, .. } => return post.is_from_plan(),
             Self::EditDraft { post, since: Some(since), .. } => return post.is_from_plan() && since.saves == 0,
             _ => {}

@@ -3,11 +3,13 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use super::{Mutation, PostsChange, Since};
+use super::{Mutation, PartKeys, PostsChange, Since};
 use crate::apply::{Authority, Context, Step};
+use crate::hash::ContentHash;
 use crate::id::{MediaId, PostId};
 use crate::job::Decision;
 use crate::media::Media;
+use crate::planning::SlotDraft;
 use crate::post::Post;
 use crate::record::{Key, ReadSet, Record, WorkingSet};
 
@@ -69,6 +71,24 @@ impl Mutation {
                     seen.extend(found);
                 }
             }
+            // at the server, the same id may be a colleague's draft for that slot
+            Self::DeletePost { post } => {
+                let seen = desk.unreserved(&[*post]);
+                if !seen.is_empty() {
+                    // a deletion uses no key
+                    let keys = PartKeys { micros: 0, clock_id: 0 };
+                    bound =
+                        Cow::Owned(Self::ChangePosts { posts: vec![*post], change: PostsChange::Delete, seen, keys });
+                }
+            }
+            Self::ChangePosts { posts, change: PostsChange::Delete, .. } => {
+                let found = desk.unreserved(posts);
+                if !found.is_empty()
+                    && let Self::ChangePosts { seen, .. } = bound.to_mut()
+                {
+                    seen.extend(found);
+                }
+            }
             _ => {}
         }
         if desk.missing.is_empty() { Step::Done(bound) } else { Step::Need(desk.missing) }
@@ -117,6 +137,19 @@ impl<'a> Desk<'a> {
             Record::Post(post) => Some(post),
             _ => None,
         }
+    }
+
+    /// What is seen of the planned drafts among `posts` that are neither scheduled, kept nor sent to a client.
+    fn unreserved(&mut self, posts: &[PostId]) -> BTreeMap<PostId, ContentHash> {
+        let mut seen = BTreeMap::new();
+        for id in posts.iter().filter(|id| id.is_from_plan()) {
+            if let Some(post) = self.post(*id).filter(|post| post.schedule.is_none())
+                && !SlotDraft::read(post, |key| self.record(key)).is_reserved()
+            {
+                seen.insert(*id, post.seen());
+            }
+        }
+        seen
     }
 
     fn media(&mut self, id: MediaId) -> Option<&'a Media> {

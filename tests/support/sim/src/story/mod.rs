@@ -139,6 +139,12 @@ pub async fn run(seed: u64, home: &Path, empty: &Path) -> Result<Ended> {
         desk.shut(true).await;
     }
     world.trace.push_str(&world.log.said);
+    if wrong.is_none() {
+        let planned = crate::planning::run(seed, home, empty).await?;
+        world.trace.push_str(&planned.trace);
+        world.seen.extend(planned.seen);
+        wrong = planned.wrong;
+    }
     Ok(Ended { seed, trace: world.trace, wrong, seen: world.seen })
 }
 
