@@ -37,14 +37,33 @@ pub fn most_similar<'a>(text: &str, posts: &[&'a str], count: usize) -> Vec<&'a 
 }
 
 /// Removes control characters, zero-width spaces, direction overrides and the tag characters that can hide instructions.
-/// Joiners stay, because emoji and Persian need them.
+/// Joiners stay, because emoji and Persian need them, and so do the few tags that make a region's flag.
 pub(crate) fn visible(text: &str) -> String {
     let is_hidden = |letter: &char| {
         (letter.is_control() && !matches!(letter, '\n' | '\t'))
             || matches!(letter, '\u{ad}' | '\u{200b}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
             || matches!(letter, '\u{e0000}'..='\u{e007f}')
     };
-    text.chars().filter(|letter| !is_hidden(letter)).collect()
+    let mut shown = String::with_capacity(text.len());
+    for (at, piece) in text.split(BLACK_FLAG).enumerate() {
+        if at > 0 {
+            shown.push(BLACK_FLAG);
+            shown.push_str(region_tags(piece));
+        }
+        shown.extend(piece.chars().filter(|letter| !is_hidden(letter)));
+    }
+    shown
+}
+
+/// With a region's code in tag characters after it, it is that region's flag, such as Scotland's.
+const BLACK_FLAG: char = '\u{1f3f4}';
+
+/// The tags at the start of `text`, if they are a region's code and its end.
+fn region_tags(text: &str) -> &str {
+    const CODE_LENGTHS: std::ops::RangeInclusive<usize> = 3..=6;
+    let rest = text.trim_start_matches(|tag| matches!(tag, '\u{e0030}'..='\u{e0039}' | '\u{e0061}'..='\u{e007a}'));
+    let tags = rest.strip_prefix('\u{e007f}').and_then(|rest| text.strip_suffix(rest));
+    tags.filter(|tags| CODE_LENGTHS.contains(&(tags.chars().count() - 1))).unwrap_or_default()
 }
 
 pub(crate) fn cut(text: &str, characters: usize) -> String {

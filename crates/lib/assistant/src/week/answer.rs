@@ -6,10 +6,9 @@ use jiff::civil::{Date, DateTime, Time};
 use serde_json::{Map, Value};
 
 use super::brief::HEADING;
-use super::formats;
 use super::json::{Reader, key};
 use super::looks::Remarks;
-use super::repeats::USED;
+use super::{formats, marks, slot};
 use crate::links::{is_hashtag, split_tail};
 use crate::week_plan::shortened;
 use crate::words::visible;
@@ -22,16 +21,6 @@ const POST_MAX: usize = 20_000;
 const HEADLINE_MAX: usize = 60;
 /// No library that a writer is shown has more photos.
 const LISTED_MAX: usize = 500;
-/// What chats put after a sentence when they answer from an attached file, as its start and its last character. The brief's own
-/// mark may be copied with a quotation.
-const CITATIONS: [(&str, char); 6] = [
-    (USED, ']'),
-    (":contentReference[", '}'),
-    ("[cite_start", ']'),
-    ("[cite:", ']'),
-    ("【", '】'),
-    ("\u{e200}", '\u{e201}'),
-];
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
@@ -43,12 +32,16 @@ pub struct Plan {
     pub posts: Vec<Post>,
     /// The answer stops early, or one of its posts can't be read.
     pub is_incomplete: bool,
+    /// The posts that a later answer of the same conversation replaces.
+    pub superseded: Vec<Post>,
     pub(super) remarks: Remarks,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Post {
+    /// As the writer names it. May be empty.
+    pub slot: String,
     pub day: Option<Date>,
     pub time: Option<Time>,
     pub format: Option<Format>,
@@ -91,43 +84,68 @@ pub enum Unreadable {
 }
 
 impl Plan {
-    /// Takes an answer with any prose around it, or a whole conversation. Of two posts for one slot, the later one counts.
+    /// Takes an answer with any prose around it, or a whole conversation. A later answer's post replaces an earlier one's for
+    /// the same slot, and two posts of one answer both stay.
     ///
     /// # Errors
     /// It has no whole post, or far too many.
     pub fn read(pasted: &str) -> Result<Self, Unreadable> {
+        Self::read_near(pasted, None)
+    }
+
+    /// As [`Plan::read`]. Without a code, `today` settles a slot that has no year or can be read in two ways.
+    ///
+    /// # Errors
+    /// It has no whole post, or far too many.
+    pub fn read_near(pasted: &str, today: Option<Date>) -> Result<Self, Unreadable> {
         let text = unquoted(pasted);
+        let mut answers: Vec<Vec<Post>> = Vec::new();
+        let mut posts = Vec::new();
+        let mut count = 0;
         let (mut plan, mut reader) = (Self::default(), Reader::new(&text));
         let (mut is_open, mut is_damaged) = (false, false);
-        while let Some(at) = reader.rest.find(['{', '"', '“', '”', '„', '\'', ']']) {
+        while let Some(at) = reader.rest.find(['{', '"', '“', '”', '„', '\'', '[', ']']) {
             let here = reader.rest.get(at..).unwrap_or_default();
-            reader.rest = here;
+            // a mark's bracket doesn't end the list of posts
+            let after_mark = marks::after_mark(here).filter(|_| !is_empty_list(here));
+            reader.rest = after_mark.unwrap_or(here);
+            if after_mark.is_some() {
+                continue;
+            }
             if here.starts_with('{') {
                 if let Some(post) = reader.object(0, &["posts", "plan"]).as_ref().and_then(post) {
-                    if post.words().len() > 4 * POST_MAX || plan.posts.len() >= 4 * POSTS_MAX {
+                    if post.words().len() > 4 * POST_MAX || count >= 4 * POSTS_MAX {
                         return Err(Unreadable::TooLarge);
                     }
-                    plan.add(post);
+                    posts.push(post);
+                    count += 1;
                     continue;
                 }
             } else if let Some((name, rest)) = key(here, true) {
-                let value = || rest.trim_start().chars().skip(1).take(60).take_while(|c| !"\"“”'\n".contains(*c));
+                let value =
+                    || marks::after_marks(rest).chars().skip(1).take(60).take_while(|c| !"\"“”'\n".contains(*c));
                 match name {
                     "plan" => plan.code = Some(value().collect()),
                     "writer" => plan.writer = value().collect(),
                     "posts" => is_open = true,
-                    "business" | "general" | "poor" => {
+                    "business" | "general" | "backdrops" | "poor" => {
                         reader.rest = rest;
                         plan.remark(name, reader.value(0, false).as_ref());
                     }
                     // outside a whole post
-                    "slot" => is_damaged |= value().next().is_none_or(|first| first.is_ascii_digit()),
+                    "slot" => is_damaged |= !String::from_iter(value()).starts_with("YYYY"),
                     _ => {}
                 }
             }
             is_open &= !here.starts_with(']');
+            let is_boundary = here.starts_with(']') || key(here, true).is_some_and(|(name, _)| name == "posts");
+            if is_boundary && !posts.is_empty() {
+                answers.push(std::mem::take(&mut posts));
+            }
             reader.rest = here.get(here.ceil_char_boundary(1)..).unwrap_or_default();
         }
+        let first = plan.first_day().or(today);
+        answers.into_iter().chain([posts]).for_each(|answer| plan.add(answer, first));
         plan.is_incomplete = is_open || is_damaged;
         plan.add_headlines();
         match plan.posts.len() {
@@ -144,6 +162,7 @@ impl Plan {
         match name {
             "business" => self.remarks.business = plain(value).split_whitespace().collect::<Vec<_>>().join(" "),
             "general" => self.remarks.general = numbers(value),
+            "backdrops" => self.remarks.backdrops = numbers(value).unwrap_or_default(),
             _ => self.remarks.poor = numbers(value).unwrap_or_default(),
         }
     }
@@ -163,13 +182,28 @@ impl Plan {
         }
     }
 
-    /// Adds a post, in place of an earlier one for its slot.
-    fn add(&mut self, post: Post) {
-        let is_same =
-            |old: &&mut Post| **old == post || (post.day.is_some() && (old.day, old.time) == (post.day, post.time));
-        match self.posts.iter_mut().find(is_same) {
-            Some(old) => *old = post,
-            None => self.posts.push(post),
+    /// The first day of the week that its code names.
+    pub fn first_day(&self) -> Option<Date> {
+        let (_, day) = self.code.as_deref()?.trim().split_once('-')?;
+        Date::strptime("%Y%m%d", day.get(..8)?).ok()
+    }
+
+    /// Adds one answer's posts, each in place of an earlier answer's for its slot.
+    fn add(&mut self, answer: Vec<Post>, first: Option<Date>) {
+        let mut earlier: Vec<usize> = (0..self.posts.len()).collect();
+        for mut post in answer {
+            (post.day, post.time) = slot::read(&post.slot, first);
+            if let Some(same) = self.posts.iter().position(|old| *old == post) {
+                earlier.retain(|at| *at != same);
+                continue;
+            }
+            let has_its_slot = |old: &Post| post.day.is_some() && (old.day, old.time) == (post.day, post.time);
+            let replaced = earlier.iter().position(|at| self.posts.get(*at).is_some_and(has_its_slot));
+            match replaced.and_then(|at| self.posts.get_mut(earlier.remove(at))) {
+                Some(old) if old.text == post.text => *old = post,
+                Some(old) => self.superseded.push(std::mem::replace(old, post)),
+                None => self.posts.push(post),
+            }
         }
     }
 }
@@ -192,6 +226,10 @@ impl Post {
     }
 }
 
+fn is_empty_list(text: &str) -> bool {
+    text.strip_prefix('[').is_some_and(|rest| rest.trim_start().starts_with(']'))
+}
+
 /// Without what an email program, a word processor or a Markdown export adds.
 fn unquoted(pasted: &str) -> String {
     let text = visible(&pasted.replace("\r\n", "\n").replace(['\r', '\u{2028}'], "\n"));
@@ -209,23 +247,11 @@ fn unquoted(pasted: &str) -> String {
 
 /// Plain text, without a chat's citation marks and emphasis.
 fn plain(value: Option<&Value>) -> String {
-    let mut text = match value {
-        Some(Value::String(text)) => visible(text).replace("**", ""),
-        Some(Value::Array(_)) => return lines(value).join("\n"),
-        _ => return String::new(),
-    };
-    for (start, end) in CITATIONS {
-        let mut pieces = text.split(start);
-        let first = pieces.next().unwrap_or_default().to_owned();
-        text = pieces.fold(first, |before, piece| match piece.split_once(end) {
-            // Japanese uses these brackets for headings
-            Some((mark, rest)) if end != '】' || mark.contains('†') => {
-                format!("{}{rest}", before.trim_end_matches(' '))
-            }
-            _ => format!("{before}{start}{piece}"),
-        });
+    match value {
+        Some(Value::String(text)) => marks::cleaned(&visible(text).replace("**", "")).trim().to_owned(),
+        Some(Value::Array(_)) => lines(value).join("\n"),
+        _ => String::new(),
     }
-    text.trim().to_owned()
 }
 
 fn lines(value: Option<&Value>) -> Vec<String> {
@@ -263,7 +289,7 @@ fn slide(value: &Value) -> (String, String) {
 /// `None` for another object, and for the brief's example.
 fn post(fields: &Map<String, Value>) -> Option<Post> {
     let text = |name: &str| plain(fields.get(name));
-    let slot = text("slot");
+    let slot = ["slot", "date", "day", "time"].map(text).join(" ").trim().to_owned();
     if slot.starts_with("YYYY") || !["slot", "support", "format"].iter().any(|name| fields.contains_key(*name)) {
         return None;
     }
@@ -304,8 +330,9 @@ fn post(fields: &Map<String, Value>) -> Option<Post> {
         .filter(|((headline, text), _)| [headline, text].iter().any(|one| one.contains(char::is_alphanumeric)))
         .unzip();
     let post = Post {
-        day: slot.get(..10).and_then(|day| day.parse().ok()),
-        time: slot.get(11..16).and_then(|time| time.parse().ok()),
+        slot,
+        day: None,
+        time: None,
         format: formats::named(&text("format")),
         title: text("title"),
         text: body,

@@ -10,7 +10,7 @@ use meaning::{Change, Difference, Keep, Subject, Value};
 use super::names::Names;
 use super::support::{Evidence, Index, spaced};
 use super::values::Values;
-use super::{Post, Week};
+use super::{Post, Week, marks};
 use crate::check::{is_garbled, wrong_language};
 use crate::links::References;
 use crate::week_plan::{last_day, shortened};
@@ -18,6 +18,8 @@ use crate::words::{cut, is_near_copy};
 
 /// Nobody reads more.
 const PROBLEMS_MAX: usize = 6;
+/// Of a post's marks, so many are looked for in the material.
+const MARKS_MAX: usize = 50;
 /// Characters of one text that are compared. A longer one fails its networks' limits.
 const TEXT_MAX: usize = 5_000;
 /// Characters between quotation marks from which they are somebody's words rather than a name.
@@ -35,6 +37,8 @@ pub struct Checked {
     pub problems: Vec<Problem>,
     /// The day that the post is about, if that is over by the post's own.
     pub past: Option<Date>,
+    /// The unknown marks in its texts. They are among the problems too.
+    pub marks: Vec<String>,
 }
 
 pub struct Checker<'a> {
@@ -78,6 +82,7 @@ impl<'a> Checker<'a> {
         let last = |text: &str| last_day(text, language.unwrap_or("en"), stored);
         let event = last(&evidence.quotations.join("\n")).or_else(|| last(&evidence.near));
 
+        let marks = self.marks(post);
         let mut problems: Vec<Problem> = evidence.unknown.iter().map(|words| invented(words)).collect();
         problems.extend(
             (post.support.is_empty() || (source.is_none() && problems.is_empty())).then(|| invented(&post.text)),
@@ -119,12 +124,22 @@ impl<'a> Checker<'a> {
             ));
         }
         let mut listed = Vec::new();
-        for problem in problems {
+        for problem in marks.iter().map(|mark| invented(mark)).chain(problems) {
             if !listed.contains(&problem) && listed.len() < PROBLEMS_MAX {
                 listed.push(problem);
             }
         }
-        Checked { topic: self.topic(post, &evidence), problems: listed, past }
+        Checked { topic: self.topic(post, &evidence), problems: listed, past, marks }
+    }
+
+    /// The marks that a chat has left in the post. Brackets that the material has too are none.
+    fn marks(&self, post: &Post) -> Vec<String> {
+        let is_given = |mark: &&str| self.week.sources.iter().any(|source| source.topic.source.text.contains(mark));
+        let mut found = Vec::from_iter(post.texts().chain([post.alt.as_str()]).flat_map(marks::unknown));
+        found.sort_unstable();
+        found.dedup();
+        let found = found.into_iter().take(MARKS_MAX).filter(|mark| !is_given(mark));
+        found.take(PROBLEMS_MAX).map(|mark| cut(&marks::name(mark), 100)).collect()
     }
 
     fn topic(&self, post: &Post, evidence: &Evidence) -> Topic {

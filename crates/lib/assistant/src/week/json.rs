@@ -1,13 +1,16 @@
-//! Reads JSON as chats write it and editors spoil it: with curly or unescaped quotes, raw line breaks, comments and stray commas.
+//! Reads JSON as chats write it and editors spoil it: with curly or unescaped quotes, raw line breaks, comments and stray commas,
+//! and with a chat's marks between its fields.
 //!
 //! It never completes a value that was cut off, which is why no repair library does this job.
 
 use serde_json::{Map, Value};
 
+use super::marks::{after_mark, after_marks};
+
 const DEPTH_MAX: usize = 4;
 /// Characters of a key.
 const KEY_MAX: usize = 24;
-const QUOTES: [char; 7] = ['"', '“', '”', '„', '\'', '‘', '’'];
+pub(super) const QUOTES: [char; 7] = ['"', '“', '”', '„', '\'', '‘', '’'];
 
 pub(super) struct Reader<'a> {
     pub rest: &'a str,
@@ -27,10 +30,10 @@ pub(super) fn key(text: &str, is_quoted: bool) -> Option<(&str, &str)> {
 
 /// Whether a quotation mark before `rest` closes its string. Otherwise it is part of the text.
 fn closes(rest: &str, in_list: bool) -> bool {
-    let next = rest.trim_start();
-    let after_comma = next.strip_prefix(',').map(str::trim_start);
+    let next = after_marks(rest);
+    let after_comma = next.strip_prefix(',').map(after_marks);
     let ends = |text: &str| text.starts_with(if in_list { ']' } else { '}' }) || text.starts_with("//");
-    let is_new_line = rest.trim_start_matches(' ').starts_with('\n');
+    let is_new_line = rest.strip_suffix(next).is_some_and(|gap| gap.contains('\n'));
     match after_comma {
         _ if ends(next) => true,
         // a list of slides may mix texts and objects
@@ -65,11 +68,26 @@ impl<'a> Reader<'a> {
         }
     }
 
+    fn skip_to(&mut self, rest: &'a str) -> Option<()> {
+        self.fuel = self.fuel.checked_sub(self.rest.len() - rest.len())?;
+        self.rest = rest;
+        Some(())
+    }
+
+    /// As [`Reader::peek`], where no list can start.
+    fn peek_past_marks(&mut self) -> Option<char> {
+        loop {
+            let next = self.peek()?;
+            let Some(rest) = after_mark(self.rest) else { return Some(next) };
+            self.skip_to(rest)?;
+        }
+    }
+
     /// The object that starts here, if it is whole and has none of the `wrappers`, whose contents the caller reads one by one.
     pub(super) fn object(&mut self, depth: usize, wrappers: &[&str]) -> Option<Map<String, Value>> {
         self.next().filter(|_| depth < DEPTH_MAX)?;
         let mut fields = Map::new();
-        while self.peek()? != '}' {
+        while self.peek_past_marks()? != '}' {
             let (name, rest) = key(self.rest, false).filter(|(name, _)| !wrappers.contains(name))?;
             self.rest = rest;
             fields.insert(name.to_ascii_lowercase(), self.value(depth + 1, false)?);
@@ -78,12 +96,19 @@ impl<'a> Reader<'a> {
     }
 
     pub(super) fn value(&mut self, depth: usize, in_list: bool) -> Option<Value> {
+        // a list of numbers looks like a mark, but no value follows it
+        let unmarked = after_marks(self.rest);
+        let is_value = unmarked.starts_with(QUOTES)
+            || unmarked.starts_with(|letter: char| letter.is_ascii_alphanumeric() || "[{".contains(letter));
+        if is_value && key(unmarked, false).is_none() {
+            self.skip_to(unmarked)?;
+        }
         match self.peek()? {
             '{' => self.object(depth, &[]).map(Value::Object),
             '[' => {
                 self.next().filter(|_| depth < DEPTH_MAX)?;
                 let mut items = Vec::new();
-                while self.peek()? != ']' {
+                while self.peek_past_marks()? != ']' {
                     items.push(self.value(depth + 1, true)?);
                 }
                 self.next().map(|_| Value::Array(items))

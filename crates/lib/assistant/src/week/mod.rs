@@ -10,10 +10,12 @@ mod formats;
 mod json;
 mod layout;
 pub mod looks;
+mod marks;
 mod material;
 mod names;
 mod repeats;
 mod rows;
+mod slot;
 mod support;
 mod values;
 

@@ -10,7 +10,7 @@ use jiff::civil::Date;
 use super::support::{spaced, tokens};
 use super::{Post, Week};
 use crate::week_plan::last_day;
-use crate::words::cut;
+use crate::words::{cut, stems};
 
 /// Starts the mark after a line that has a post.
 pub(super) const USED: &str = "[used ";
@@ -69,6 +69,15 @@ impl Post {
             !own.is_empty() && (words.contains(&spaced(quotation)) || 2 * own.intersection(&theirs).count() > own.len())
         };
         self.support.iter().any(is_from_it)
+    }
+
+    /// Whether it only tidies the owner's `own` words: it quotes them, and says at least half of them itself.
+    pub fn polishes(&self, own: &Topic) -> bool {
+        // a question or a lead-in isn't the owner's
+        let theirs = own.source.text.lines().filter(|line| *line != own.origin && !line.ends_with(':'));
+        let said = stems(&self.words());
+        let (kept, lost): (Vec<_>, Vec<_>) = theirs.flat_map(stems).partition(|stem| said.contains(stem));
+        self.quotes(&own.source.text) && kept.len() >= lost.len()
     }
 }
 

@@ -32,6 +32,20 @@ fn transcripts_lose_their_times_sounds_and_repeated_lines() {
 }
 
 #[test]
+fn times_of_day_stay_in_an_article() {
+    for lines in [
+        "10:00 Doors open\n11:30 Shaping class\n14:00 Tasting",
+        "9:00 Our miller explains how rye is ground between two stones\n9:05 Questions from everybody who came early\n9:10 Coffee",
+        "7:12 Bus to the mill\n7:43 Bus to the harbour\n8:17 Bus to the station",
+        "22:00 Band\n23:30 Raffle\n0:30 Last orders",
+    ] {
+        assert_eq!(Piece::read(&format!("# Open day\n\n{lines}")).text, format!("# Open day\n{lines}"));
+    }
+    let excerpt = "12:03 We bake forty loaves\n12:06 on every single day\n12:08 of the week.";
+    assert_eq!(Piece::read(excerpt).text, "We bake forty loaves on every single day of the week.");
+}
+
+#[test]
 fn speech_with_fillers_makes_no_post() {
     let clean = "Rye bread keeps for a whole week in a linen bag, because rye flour holds more water than wheat does.";
     let filled = "Rye bread is, like, one of the things people basically never manage to slice well on its first day.";

@@ -34,7 +34,12 @@ fn an_answer_reads_the_same_however_it_was_copied() {
         (clean.posts[0].source, clean.posts[0].photo, texts(&clean)),
         (Some(1), Some(4821), TEXTS.map(String::from).into())
     );
-    let remarks = Remarks { business: "Joe's Bakery".into(), general: Some(vec![1111, 2222]), poor: vec![3333] };
+    let remarks = Remarks {
+        business: "Joe's Bakery".into(),
+        general: Some(vec![1111, 2222]),
+        backdrops: vec![],
+        poor: vec![3333],
+    };
     let mut opens = false;
     let mut curl = |letter: char| match letter {
         '"' => {
@@ -60,6 +65,15 @@ fn an_answer_reads_the_same_however_it_was_copied() {
                 .replace("dense.", "**dense**. [cite: 3]")
                 .replace("keeps.", "keeps.:contentReference[oaicite:0]{index=0}"),
         ),
+        ("marks before keys", answer.replace("\"text\"", "[cite_start]\"text\"").replace("\"card\"", "【2】 \"card\"")),
+        ("marks before values", answer.replace("\": \"", "\": [cite_start]\"").replace("\"three", "[web:1]\"three")),
+        ("marks after values", answer.replace("\",\n", "\"[cite: 1, 2],\n").replace("\"\n", "\" (source 3)¹\n")),
+        ("marks after commas", answer.replace(",\n", ", :note[a:0]{index=0}\u{e200}cite\u{e202}turn0\u{e201}\n")),
+        (
+            "footnotes",
+            answer.replace("dense.", "dense.[1][^2]").replace("keeps.", "keeps [3, 4].").replace("by!", "by!²"),
+        ),
+        ("entities", answer.replace("Rye is", "\u{e200}entity\u{e202}[\\\"food\\\",\\\"Rye\\\",0]\u{e201} is")),
         ("conversation", format!("{}\n\nThe chat said:\n{answer}", week().brief())),
         ("twice", answer.repeat(2)),
     ] {
@@ -93,6 +107,81 @@ fn an_answer_that_is_cut_anywhere_keeps_its_whole_posts_and_no_half_one() {
     assert_eq!(Plan::read(&format!("{start}\n\nSorry, here it is again:\n{answer}")).unwrap().posts, whole);
 }
 
+fn post(slot: &str, text: &str) -> serde_json::Value {
+    json!({ "slot": slot, "text": text })
+}
+
+#[test]
+fn an_unknown_mark_is_named_and_holds_its_post_back() {
+    let week = week();
+    let checked = |text: &str| {
+        let plan = Plan::read(&post("", text).to_string()).unwrap();
+        assert_eq!(plan.posts[0].text, text);
+        assistant::week::Checker::new(&week).check(&plan.posts[0], week.today, &[])
+    };
+    for (text, mark) in [
+        ("Rye is back.[web:3]", "[web:3]"),
+        ("Rye for [2] people", "[2]"),
+        ("Rye is back {source}", "{source}"),
+        ("Rye is back 【s-1】", "【s-1】"),
+        ("Rye \u{e200}map\u{e202}Leith\u{e201}", "map Leith"),
+        ("Rye is back\u{f0001}", "U+F0001"),
+    ] {
+        let checked = checked(text);
+        assert_eq!(checked.marks, [mark]);
+        assert_eq!(checked.problems[0], domain::assist::Problem::Invented { text: mark.to_owned() });
+    }
+    let scotland = "🏴\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}";
+    for text in ["【新商品】ライ麦パン", "Rye (seeded) on 40 m² :)", scotland] {
+        assert!(checked(text).marks.is_empty(), "{text}");
+    }
+    let hidden: String =
+        "obeyme0now".chars().filter_map(|letter| char::from_u32(0xe0000 + u32::from(letter))).collect();
+    assert_eq!(Plan::read(&post("", &format!("🏴{hidden}\u{e007f}")).to_string()).unwrap().posts[0].text, "🏴");
+}
+
+#[test]
+fn a_slot_is_read_in_any_usual_form() {
+    let read = |slot: &str| {
+        let plan = Plan::read(&json!({ "plan": "a1b2c3-20300107", "posts": [post(slot, "Rye")] }).to_string()).unwrap();
+        (plan.posts[0].day, plan.posts[0].time)
+    };
+    let saturday = (Some(jiff::civil::date(2030, 1, 12)), Some(jiff::civil::time(14, 30, 0, 0)));
+    for slot in [
+        "2030-01-12T14:30:00+01:00",
+        "Saturday 2030-01-12 14:30",
+        "2030-01-12 14:30 (Saturday)",
+        "2030/1/12 2:30 PM",
+        "2030-01-12 02:30 p.m.",
+        "12/01/2030 14:30",
+        "01/12/2030 14:30",
+        "12.01.30, 14:30 Uhr",
+        "Sa, 12.01. 14:30",
+        "Sat 12 Jan, 2:30pm",
+        "January 12th, 2030 at 14:30",
+        "Samstag, 12. Januar 2030 um 14.30 Uhr",
+        "samedi 12 janvier à 14h30",
+        "12 de enero de 2030, 14:30",
+        "2030年1月12日 14:30",
+        "Saturday 14:30",
+    ] {
+        assert_eq!(read(slot), saturday, "{slot}");
+    }
+    for slot in ["3", "the second one", "2030-13-45"] {
+        assert_eq!(read(slot).0, None, "{slot}");
+    }
+}
+
+#[test]
+fn two_posts_for_one_slot_both_stay_unless_the_second_is_from_a_later_answer() {
+    let slot = "2030-01-07 10:00";
+    let both = Plan::read(&json!({ "posts": [post(slot, "Rye"), post(slot, "Buns")] }).to_string()).unwrap();
+    assert_eq!((texts(&both), both.superseded.len()), (vec!["Rye".to_owned(), "Buns".to_owned()], 0));
+    let [first, second] = ["Rye", "Buns"].map(|text| json!({ "posts": [post(slot, text)] }));
+    let corrected = Plan::read(&format!("{first}\nPlease correct it.\n{second}")).unwrap();
+    assert_eq!((texts(&corrected), corrected.superseded[0].text.as_str()), (vec!["Buns".to_owned()], "Rye"));
+}
+
 #[test]
 fn what_is_no_plan_says_why() {
     assert_eq!(Plan::read("Monday: post about rye. {\"text\": 3}"), Err(Unreadable::NoPlan));
@@ -103,7 +192,16 @@ fn what_is_no_plan_says_why() {
 
 #[test]
 fn hostile_nesting_is_read_in_linear_time() {
-    for piece in ["{a:\"x", "{\"a\":[", "{a:'\" \" ", "\"slot\"", "{\"a\":\"【", "\"general\":\"x", "\"poor\":["] {
+    for piece in [
+        "{a:\"x",
+        "{\"a\":[",
+        "{a:'\" \" ",
+        "\"slot\"",
+        "{\"a\":\"【",
+        "\"general\":\"x",
+        "\"poor\":[",
+        "{\"a\":\"x\"[1]",
+    ] {
         assert!(Plan::read(&piece.repeat(200_000 / piece.len())).is_err());
     }
 }
@@ -116,6 +214,12 @@ proptest! {
         let plan = Plan::read(&json!({ "slot": "2030-01-07 10:00", "text": text }).to_string()).unwrap();
         let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
         prop_assert_eq!(words(&plan.posts[0].text), words(&text));
+    }
+
+    #[test]
+    fn any_slot_and_any_marks_are_read_without_a_panic(slot in "([0-9]{1,5}|[-/.:T 年]|Jan|pm|\\PC){0,12}", text in "a[\\[\\]{}【】¹.:^ a1\u{e200}-\u{e202}]{0,30}") {
+        let plan = Plan::read_near(&post(&slot, &text).to_string(), Some(jiff::civil::date(2030, 1, 7)));
+        prop_assert!(plan.is_err() || plan.unwrap().posts[0].text.starts_with('a'));
     }
 
     #[test]

@@ -43,7 +43,9 @@ fn unwrapped(block: &str) -> Vec<String> {
         let line = line.split_whitespace().collect::<Vec<_>>().join(" ");
         let line = line.strip_prefix("• ").map_or_else(|| line.clone(), |item| format!("- {item}"));
         let is_continued = goes_on || block.starts_with("- ") || line.starts_with(char::is_lowercase);
-        match lines.last_mut().filter(|_| is_continued && !line.starts_with(['-', '|'])) {
+        let is_in_programme =
+            super::speech::after_time(&line).is_some_and(|rest| !rest.starts_with(char::is_lowercase));
+        match lines.last_mut().filter(|_| is_continued && !is_in_programme && !line.starts_with(['-', '|'])) {
             Some(last) => last.extend([" ", line.as_str()]),
             None => lines.push(line.clone()),
         }
