@@ -74,6 +74,21 @@ pub struct Note {
     pub undoes: Option<u64>,
 }
 
+tokio::task_local! {
+    /// Set in the task of a background job.
+    static IN_BACKGROUND: ();
+}
+
+/// Runs work that the user didn't ask for. Undo and redo skip its changes.
+pub(crate) async fn in_background(work: impl Future<Output = ()>) {
+    IN_BACKGROUND.scope((), work).await;
+}
+
+impl Note {
+    /// As [`Note::undoes`], it names no change. Undo and redo skip such an entry.
+    pub const UNLISTED: u64 = 0;
+}
+
 impl Done {
     pub fn post(&self, id: PostId) -> Option<&Post> {
         self.writes.iter().find_map(|record| match record {
@@ -457,7 +472,8 @@ fn commit(
 ) -> Commit {
     let mut commit = Commit::of(context, mutation, writes.to_vec());
     commit.log.inverse = inverse.and_then(|inverse| serde_json::to_value(inverse).ok());
-    commit.log.undoes = note.undoes;
+    let is_unlisted = inverse.is_some() && IN_BACKGROUND.try_with(|()| ()).is_ok();
+    commit.log.undoes = note.undoes.or(is_unlisted.then_some(Note::UNLISTED));
     let jobs = writes.iter().filter_map(|record| match record {
         Record::Job(job) => Some(job),
         _ => None,
@@ -492,7 +508,7 @@ fn commit(
         })
         .collect();
     // what is taken back is an entry of its own, however soon it comes
-    commit.coalesce = matches!(mutation, Mutation::EditDraft { .. }) && note.undoes.is_none();
+    commit.coalesce = matches!(mutation, Mutation::EditDraft { .. }) && commit.log.undoes.is_none();
     commit
 }
 

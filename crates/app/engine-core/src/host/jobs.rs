@@ -41,7 +41,7 @@ impl Jobs {
                 // the simulator switches off the jobs that it doesn't need
                 fail::fail_point!(name, |_| ());
                 let (run, host, engine, _) = &*job;
-                run(host, engine).await;
+                crate::engine::in_background(run(host, engine)).await;
             })
         })));
     }

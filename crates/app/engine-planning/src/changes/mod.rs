@@ -164,6 +164,9 @@ impl Stacks {
             self.undo.extend(known(entry).filter(|_| can_be_undone));
             return;
         };
+        if undone == Note::UNLISTED {
+            return;
+        }
         // an import undoes nothing: it names the batch that it continues
         if entry.name == "import_posts" {
             let before = self.undo.iter().position(|known| known.change.undo == undone).map(|at| self.undo.remove(at));
