@@ -81,3 +81,16 @@ shot-quotation = Fotoidee: das, was hier gelobt wird.
 shot-place = Fotoidee: der Ort, bereit für Gäste.
 shot-work = Fotoidee: mitten in dieser Arbeit.
 shot-example = Fotoidee: ein Beispiel dafür aus Ihrer Arbeit.
+answer-post-moved = „{ $title }“ wurde für { $from } geschrieben und ist für { $to } geplant.
+answer-slot-unread = Sendoff konnte den Platz „{ $slot }“ nicht lesen. Darum ist „{ $title }“ für { $to } geplant.
+answer-post-left = „{ $title }“ wurde nicht hinzugefügt.
+answer-superseded = „{ $title }“ wurde nicht hinzugefügt, weil eine spätere Antwort einen anderen Beitrag für diesen Platz hat.
+answer-marks = „{ $title }“ wird zurückgehalten, weil der Text Markierungen enthält, die Sendoff nicht kennt: { $marks }
+answer-unread = Ein Teil der Antwort ist abgeschnitten oder nicht lesbar. Prüfen Sie, ob ein Beitrag fehlt.
+client-stops = Der Kunde wünscht Änderungen an diesem Entwurf.
+unscheduled = Freigegeben, aber nicht eingeplant
+unscheduled-count =
+    { $count ->
+        [one] { $count } vom Kunden freigegebener Entwurf ist fällig. Planen Sie ihn im Wochenplan ein.
+       *[other] { $count } vom Kunden freigegebene Entwürfe sind fällig. Planen Sie sie im Wochenplan ein.
+    }

@@ -65,8 +65,8 @@ scheduled =
     }
 in-review =
     { $count ->
-        [one] { $count } Beitrag zur Genehmigung gesendet.
-       *[other] { $count } Beiträge zur Genehmigung gesendet.
+        [one] { $count } Beitrag wartet auf Freigabe.
+       *[other] { $count } Beiträge warten auf Freigabe.
     }
 left =
     { $count ->
@@ -168,3 +168,15 @@ piece-start = Entwürfe erstellen
 piece-added = { $drafts } hinzugefügt.
 piece-no-passage = Keine Passage steht für sich allein. Ein Chat oder ein Modell kann die Beiträge schreiben.
 piece-chat = Beiträge zu „{ $title }“ von einem KI-Chat schreiben lassen
+displaced = Aus dem Wochenplan genommen
+displaced-text = Jemand im Team hat denselben Platz gefüllt oder geändert. Diese Entwürfe bleiben erhalten und sind nicht eingeplant.
+approved-unscheduled =
+    { $count ->
+        [one] Der Kunde hat { $count } davon freigegeben. Er erscheint erst, wenn Sie ihn einplanen.
+       *[other] Der Kunde hat { $count } davon freigegeben. Sie erscheinen erst, wenn Sie sie einplanen.
+    }
+approved-passed =
+    { $count ->
+        [one] { $count } freigegebener Entwurf hat seine Zeit verpasst.
+       *[other] { $count } freigegebene Entwürfe haben ihre Zeit verpasst.
+    }

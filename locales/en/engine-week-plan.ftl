@@ -109,3 +109,22 @@ shot-quotation = Photo to take: what this customer praises.
 shot-place = Photo to take: the place, ready for visitors.
 shot-work = Photo to take: this work while it’s being done.
 shot-example = Photo to take: an example of this from your own work.
+# $title (String), $from (String), $to (String)
+answer-post-moved = “{ $title }” was written for { $from }, and is planned for { $to }.
+# $title (String), $slot (String), $to (String)
+answer-slot-unread = Sendoff couldn’t read the slot “{ $slot }”, so “{ $title }” is planned for { $to }.
+# $title (String)
+answer-post-left = “{ $title }” wasn’t added.
+# $title (String)
+answer-superseded = “{ $title }” wasn’t added, because a later answer has another post for its slot.
+# $title (String), $marks (String)
+answer-marks = “{ $title }” is held back, because it has marks that Sendoff doesn’t know: { $marks }
+answer-unread = Part of the answer is cut off or couldn’t be read. Check that no post is missing.
+client-stops = The client wants changes to this draft.
+unscheduled = Approved, but not scheduled
+# $count (Number)
+unscheduled-count =
+    { $count ->
+        [one] { $count } draft that the client approved is due. Schedule it in the week plan.
+       *[other] { $count } drafts that the client approved are due. Schedule them in the week plan.
+    }

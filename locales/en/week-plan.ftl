@@ -76,8 +76,8 @@ scheduled =
 # $count (Number)
 in-review =
     { $count ->
-        [one] Sent { $count } post for approval.
-       *[other] Sent { $count } posts for approval.
+        [one] { $count } post is waiting for approval.
+       *[other] { $count } posts are waiting for approval.
     }
 # $count (Number)
 left =
@@ -187,3 +187,17 @@ piece-added = Added { $drafts }.
 piece-no-passage = No passage stands alone as it is. A chat or a model can write the posts.
 # $title (String)
 piece-chat = Have an AI chat write the posts about “{ $title }”
+displaced = Moved out of the week plan
+displaced-text = A colleague filled or changed the same slot. These drafts were kept, and aren’t scheduled.
+# $count (Number)
+approved-unscheduled =
+    { $count ->
+        [one] The client approved { $count } of them. It won’t go out until you schedule it.
+       *[other] The client approved { $count } of them. They won’t go out until you schedule them.
+    }
+# $count (Number)
+approved-passed =
+    { $count ->
+        [one] { $count } approved draft has missed its time.
+       *[other] { $count } approved drafts have missed their times.
+    }

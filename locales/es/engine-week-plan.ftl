@@ -81,3 +81,16 @@ shot-quotation = Idea de foto: lo que elogia este cliente.
 shot-place = Idea de foto: el lugar, listo para recibir visitas.
 shot-work = Idea de foto: este trabajo mientras se hace.
 shot-example = Idea de foto: un ejemplo de esto en tu trabajo.
+answer-post-moved = «{ $title }» se escribió para el { $from } y está planificada para el { $to }.
+answer-slot-unread = Sendoff no pudo leer el horario «{ $slot }», así que «{ $title }» está planificada para el { $to }.
+answer-post-left = No se añadió «{ $title }».
+answer-superseded = No se añadió «{ $title }» porque una respuesta posterior tiene otra publicación para su horario.
+answer-marks = «{ $title }» queda retenida porque tiene marcas que Sendoff no conoce: { $marks }
+answer-unread = Parte de la respuesta está cortada o no se pudo leer. Comprueba que no falte ninguna publicación.
+client-stops = El cliente quiere cambios en este borrador.
+unscheduled = Aprobado, pero sin programar
+unscheduled-count =
+    { $count ->
+        [one] Llega la hora de { $count } borrador que el cliente aprobó. Prográmalo en el plan semanal.
+       *[other] Llega la hora de { $count } borradores que el cliente aprobó. Prográmalos en el plan semanal.
+    }

@@ -65,8 +65,8 @@ scheduled =
     }
 in-review =
     { $count ->
-        [one] Se envió { $count } publicación a aprobación.
-       *[other] Se enviaron { $count } publicaciones a aprobación.
+        [one] { $count } publicación espera aprobación.
+       *[other] { $count } publicaciones esperan aprobación.
     }
 left =
     { $count ->
@@ -168,3 +168,15 @@ piece-start = Crear borradores
 piece-added = Añadido: { $drafts }.
 piece-no-passage = Ningún pasaje se entiende por sí solo. Un chat o un modelo puede escribir las publicaciones.
 piece-chat = Pide a un chat de IA las publicaciones sobre «{ $title }»
+displaced = Fuera del plan semanal
+displaced-text = Alguien del equipo llenó o cambió el mismo horario. Estos borradores se conservaron y no están programados.
+approved-unscheduled =
+    { $count ->
+        [one] El cliente aprobó { $count }. No se publica hasta que lo programes.
+       *[other] El cliente aprobó { $count }. No se publican hasta que los programes.
+    }
+approved-passed =
+    { $count ->
+        [one] Ya pasó la hora de { $count } borrador aprobado.
+       *[other] Ya pasó la hora de { $count } borradores aprobados.
+    }

@@ -81,3 +81,16 @@ shot-quotation = Photo à prendre : ce que ce client apprécie.
 shot-place = Photo à prendre : le lieu, prêt à accueillir.
 shot-work = Photo à prendre : ce travail en cours.
 shot-example = Photo à prendre : un exemple tiré de votre travail.
+answer-post-moved = « { $title } » a été écrit pour le { $from } et est prévu pour le { $to }.
+answer-slot-unread = Sendoff n’a pas pu lire le créneau « { $slot } ». « { $title } » est donc prévu pour le { $to }.
+answer-post-left = « { $title } » n’a pas été ajouté.
+answer-superseded = « { $title } » n’a pas été ajouté, car une réponse plus récente propose un autre post pour son créneau.
+answer-marks = « { $title } » est retenu, car il contient des marques que Sendoff ne connaît pas : { $marks }
+answer-unread = Une partie de la réponse est coupée ou illisible. Vérifiez qu’il ne manque aucun post.
+client-stops = Le client souhaite modifier ce brouillon.
+unscheduled = Approuvé, mais pas programmé
+unscheduled-count =
+    { $count ->
+        [one] { $count } brouillon approuvé par le client arrive à échéance. Programmez-le dans le plan de la semaine.
+       *[other] { $count } brouillons approuvés par le client arrivent à échéance. Programmez-les dans le plan de la semaine.
+    }

@@ -65,8 +65,8 @@ scheduled =
     }
 in-review =
     { $count ->
-        [one] { $count } post envoyé pour approbation.
-       *[other] { $count } posts envoyés pour approbation.
+        [one] { $count } post attend une approbation.
+       *[other] { $count } posts attendent une approbation.
     }
 left =
     { $count ->
@@ -168,3 +168,15 @@ piece-start = Créer les brouillons
 piece-added = Ajouté : { $drafts }.
 piece-no-passage = Aucun passage ne se suffit à lui-même. Un chat ou un modèle peut rédiger les publications.
 piece-chat = Faire rédiger les publications sur « { $title } » par un chat IA
+displaced = Sortis du plan de la semaine
+displaced-text = Un collègue a rempli ou modifié le même créneau. Ces brouillons sont conservés et ne sont pas programmés.
+approved-unscheduled =
+    { $count ->
+        [one] Le client en a approuvé { $count }. Il ne partira pas tant que vous ne l’aurez pas programmé.
+       *[other] Le client en a approuvé { $count }. Ils ne partiront pas tant que vous ne les aurez pas programmés.
+    }
+approved-passed =
+    { $count ->
+        [one] L’horaire de { $count } brouillon approuvé est passé.
+       *[other] L’horaire de { $count } brouillons approuvés est passé.
+    }

@@ -81,3 +81,16 @@ shot-quotation = Ideia de foto: o que esse cliente elogia.
 shot-place = Ideia de foto: o local, pronto para receber.
 shot-work = Ideia de foto: esse trabalho sendo feito.
 shot-example = Ideia de foto: um exemplo disso no seu trabalho.
+answer-post-moved = “{ $title }” foi escrito para { $from } e está planejado para { $to }.
+answer-slot-unread = O Sendoff não conseguiu ler o horário “{ $slot }”, então “{ $title }” está planejado para { $to }.
+answer-post-left = “{ $title }” não foi adicionado.
+answer-superseded = “{ $title }” não foi adicionado porque uma resposta posterior tem outro post para esse horário.
+answer-marks = “{ $title }” ficou retido porque tem marcas que o Sendoff não conhece: { $marks }
+answer-unread = Parte da resposta está cortada ou não pôde ser lida. Confira se não falta nenhum post.
+client-stops = O cliente quer alterações neste rascunho.
+unscheduled = Aprovado, mas não agendado
+unscheduled-count =
+    { $count ->
+        [one] Chegou a hora de { $count } rascunho que o cliente aprovou. Agende-o no plano da semana.
+       *[other] Chegou a hora de { $count } rascunhos que o cliente aprovou. Agende-os no plano da semana.
+    }

@@ -65,8 +65,8 @@ scheduled =
     }
 in-review =
     { $count ->
-        [one] { $count } post enviado para aprovação.
-       *[other] { $count } posts enviados para aprovação.
+        [one] { $count } post aguarda aprovação.
+       *[other] { $count } posts aguardam aprovação.
     }
 left =
     { $count ->
@@ -168,3 +168,15 @@ piece-start = Criar rascunhos
 piece-added = Adicionado: { $drafts }.
 piece-no-passage = Nenhum trecho se sustenta sozinho. Um chat ou um modelo pode escrever os posts.
 piece-chat = Peça a um chat de IA os posts sobre “{ $title }”
+displaced = Fora do plano da semana
+displaced-text = Um colega preencheu ou alterou o mesmo horário. Estes rascunhos foram mantidos e não estão agendados.
+approved-unscheduled =
+    { $count ->
+        [one] O cliente aprovou { $count }. Ele só é publicado depois que você agendar.
+       *[other] O cliente aprovou { $count }. Eles só são publicados depois que você agendar.
+    }
+approved-passed =
+    { $count ->
+        [one] O horário de { $count } rascunho aprovado já passou.
+       *[other] O horário de { $count } rascunhos aprovados já passou.
+    }

@@ -122,7 +122,7 @@ fn the_sample_has_a_planned_week_that_goes_to_approval() {
     by_id(window, "forget-lessons").click();
     window.see("No pattern yet.");
     by_id(window, "plan-schedule-all").click();
-    window.find("//*[@id='plan-outcome'][contains(., 'Sent 7 posts for approval.')]");
+    window.find("//*[@id='plan-outcome'][contains(., '7 posts are waiting for approval.')]");
     shows(window, ".scheduled-week img", 7);
     inspect(window, "week-plan-done");
 }

@@ -18,6 +18,7 @@ mod questions;
 mod real;
 mod suggestions;
 mod text_models;
+mod touched_drafts;
 mod voice;
 mod website;
 mod week_brief;

@@ -23,6 +23,7 @@ pub(crate) const FEATURES: Features = Features {
     workspace_jobs: &[
         ("automations", |host, engine| engine_automations::keep(Arc::clone(engine), host.clone())),
         ("blocked_posts", |_, engine| publisher::overdue::watch(engine)),
+        ("blocked_posts", |_, engine| engine_assistant::ai::week_plan::remind(engine)),
         ("calendars", |host, engine| engine_assistant::dates::watch(host.clone(), Arc::clone(engine))),
     ],
     publishing_jobs: &[
@@ -41,7 +42,10 @@ pub(crate) const FEATURES: Features = Features {
         ("semantic_search", |_, engine| engine_assistant::semantic_search::watch(engine)),
     ],
     start_publishing: Some(engine_delivery::start::start_publishing),
-    opened: &[|engine| engine_media::videos::clear(&engine.folder, engine.now())],
+    opened: &[
+        |engine| Box::pin(async { engine_media::videos::clear(&engine.folder, engine.now()) }),
+        |engine| Box::pin(engine_delivery::clients::adopt_old_rejections(engine)),
+    ],
     shut_down: &[
         |host| Box::pin(engine_accounts::removed::forget_removed_before_exit(host)),
         |host| Box::pin(engine_assistant::ai::shut_down(host.teams().own())),

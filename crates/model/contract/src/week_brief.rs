@@ -11,7 +11,7 @@ use crate::ApiError;
 
 /// The prompt with which any capable model plans a week: the business, its facts, photos and free slots. It stores and sends nothing.
 ///
-/// A slot counts as free if its planned draft is neither kept nor edited. It is refused for a persona that only local models may see.
+/// A slot counts as free if its planned draft is neither kept, edited nor sent to a client. It is refused for a persona that only local models may see.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
@@ -42,7 +42,7 @@ pub struct WeekBrief {
 
 /// Turns a writer's answer to `get_week_brief` into checked drafts with pictures. It schedules nothing, and a repeat adds nothing.
 ///
-/// A post replaces its slot's planned draft unless that was kept or edited. An answer without a whole post, or for another persona,
+/// A post replaces its slot's planned draft unless that was kept, edited or sent to a client. An answer without a whole post, or for another persona,
 /// is refused with a `message` in the user's language.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]

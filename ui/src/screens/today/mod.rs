@@ -21,6 +21,7 @@ use contract::personas::{ListPersonas, PersonaView};
 use contract::posts::{GetToday, PostLine, Today};
 use contract::remote_scheduling::ListSenders;
 use domain::id::PostId;
+use domain::planning::is_displaced;
 use domain::post::PostStatus;
 use ui_state::screens::today::are_out;
 use wasm_bindgen::JsCast;
@@ -129,6 +130,7 @@ fn Content(props: &ContentProps) -> Html {
     let context = Shown { urgent: Rc::new(shown.clone()), claims: claims.clone() };
     shown.extend(claims.posts());
     let (held, going_out) = (take(&mut shown, &today.held), take(&mut shown, &today.going_out));
+    let displaced = take(&mut shown, today.drafts.iter().filter(|line| is_displaced(line.post)));
     // planned drafts have a section of their own
     let drafts = take(&mut shown, today.drafts.iter().filter(|line| !line.post.is_from_plan()));
     let is_filled_by_day = cut.is_some_and(|seen| going_out.len() >= seen);
@@ -153,6 +155,12 @@ fn Content(props: &ContentProps) -> Html {
                 }
                 if !sent_back.is_empty() {
                     <Section title={t.approvals.sent_back()} note={sent_back.len()}>{ rows(&sent_back, &personas) }</Section>
+                }
+                if !displaced.is_empty() {
+                    <Section title={t.week_plan.displaced()} note={displaced.len()}>
+                        <p class="sm muted">{ t.week_plan.displaced_text() }</p>
+                        { rows(&displaced, &personas) }
+                    </Section>
                 }
                 <Later part={Part::ClientReviews} wanted=false />
                 <Checklist written={scheduled || today.draft_count > 0} {scheduled} draft={today.drafts.first().map(|line| line.post)} {onhide} />

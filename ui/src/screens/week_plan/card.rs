@@ -13,6 +13,7 @@ use crate::backend::use_query_if;
 use crate::components::facts::contradictions;
 use crate::components::{Glyph, Icon, IconButton, NetworkIcon, Picture, network_icons, networks};
 use crate::frame::context::use_frame;
+use crate::screens::client_review::ClientMarks;
 use crate::screens::looks::PostPicture;
 use crate::state::keys::{Cmd, Shortcut, caps};
 
@@ -44,6 +45,7 @@ pub struct Props {
     pub is_current: bool,
     pub has_model: bool,
     pub may_edit: bool,
+    pub clients: ClientMarks,
     pub act: Callback<(PostId, Act)>,
 }
 
@@ -137,6 +139,7 @@ pub fn Card(props: &Props) -> Html {
                 } else {
                     <p class="planned-text" dir="auto" ondblclick={on(Act::Edit)}>{ &draft.text }</p>
                 }
+                { props.clients.answer(post) }
                 if !doubts.is_empty() {
                     <ul class="sm planned-doubts">{ for doubts.into_iter().map(|doubt| html! { <li class="row"><Glyph icon={Icon::Warning} /><bdi>{ doubt }</bdi></li> }) }</ul>
                 }

@@ -2,16 +2,18 @@
 
 use std::cell::Cell;
 
+use domain::document::client_decisions::ClientState;
 use domain::id::PersonaId;
 use ui_state::screens::week_plan::PLAN_WEEK;
 use yew::prelude::*;
 use yew_router::prelude::use_route;
 
 use super::calendar::use_planned_drafts;
-use crate::components::{Button, Glyph, Icon, Picture, Section, To};
+use crate::components::{Button, Glyph, Icon, Notice, NoticeTone, Picture, Section, To};
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::i18n::use_texts;
 use crate::route::{Route, use_go};
+use crate::screens::client_review::use_client_marks;
 use crate::state::keys::Cmd;
 
 /// Pictures on Today's card.
@@ -83,7 +85,10 @@ pub fn PlannedWeek() -> Html {
     let (texts, clock, _) = use_frame();
     let t = texts.week_plan;
     let planned = use_planned_drafts().data.unwrap_or_default();
+    let clients = use_client_marks();
     let Some(first) = planned.drafts.first() else { return Html::default() };
+    let approved = planned.drafts.iter().filter(|draft| clients.state(draft.post) == Some(ClientState::Approved));
+    let (passed, ahead): (Vec<_>, Vec<_>) = approved.partition(|draft| draft.at <= clock.now);
     let images = planned.drafts.iter().filter_map(|draft| draft.image.as_ref()).take(PICTURES);
     html! {
         <Section title={t.title()}>
@@ -94,6 +99,14 @@ pub fn PlannedWeek() -> Html {
                 <p class="grow">{ t.waiting(planned.drafts.len()) }{ " " }{ t.first_due(&clock.moment(first.at)) }</p>
                 <To route={Route::WeekPlan} class="btn">{ t.review() }</To>
             </div>
+            if !passed.is_empty() || !ahead.is_empty() {
+                <div id="planned-approved">
+                    <Notice tone={NoticeTone::Warn}>
+                        if !ahead.is_empty() { <p>{ t.approved_unscheduled(ahead.len()) }</p> }
+                        if !passed.is_empty() { <p>{ t.approved_passed(passed.len()) }</p> }
+                    </Notice>
+                </div>
+            }
         </Section>
     }
 }

@@ -7,6 +7,7 @@ use domain::id::{PersonaId, PostId};
 use ui_state::screens::week_plan::STOP;
 use yew::prelude::*;
 
+use super::answer::refusal;
 use crate::backend::use_query_for;
 use crate::components::{Button, Empty, Icon, Look, Notice, NoticeTone, To, networks};
 use crate::i18n::{Texts, use_texts};
@@ -56,6 +57,7 @@ pub fn missed(draft: &PlannedDraftView, texts: &'static Texts) -> Option<String>
 pub fn outcome(
     done: &PlannedDraftsScheduled,
     week: &[PlannedDraftView],
+    has_team: bool,
     onopen: &Callback<PostId>,
     texts: &'static Texts,
 ) -> Html {
@@ -63,13 +65,13 @@ pub fn outcome(
         let post = left.post;
         let needs_review = left.why.input == ApiError::from(PlanProblem::NeedsReview).input;
         let draft = week.iter().find(|draft| draft.post == post && needs_review);
-        let why = draft.and_then(|draft| missed(draft, texts)).unwrap_or_else(|| texts.error(&left.why));
+        let why = draft.and_then(|draft| missed(draft, texts)).unwrap_or_else(|| refusal(&left.why, texts));
         html! {
             <li><button type="button" class="text-link" onclick={onopen.reform(move |_: MouseEvent| post)}><bdi>{ &left.title }</bdi></button>{ ": " }{ why }</li>
         }
     });
     let tone = if done.left.is_empty() { NoticeTone::Info } else { NoticeTone::Warn };
-    let actions = html! { if !done.in_review.is_empty() { <To route={Route::Approvals} class="btn">{ texts.approvals.title() }</To> } };
+    let actions = html! { if has_team && !done.in_review.is_empty() { <To route={Route::Approvals} class="btn">{ texts.approvals.title() }</To> } };
     html! {
         <div id="plan-outcome">
             <Notice {tone} {actions}>

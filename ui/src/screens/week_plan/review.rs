@@ -30,11 +30,12 @@ use super::notices::{NoAccount, outcome, progress, summary, use_connect};
 use crate::backend::{call, use_action, use_query, use_query_for, use_query_if};
 use crate::components::{Bar, Button, Glyph, Icon, Look, Menu, MenuItem, Notice, Skeleton, To, use_steady, view};
 use crate::frame::context::{Bound, Undoable, use_commands, use_frame};
-use crate::frame::team::use_reads_only;
+use crate::frame::team::{use_reads_only, use_team};
 use crate::platform;
 use crate::route::Route;
 use crate::screens::assistant::failure;
 use crate::screens::calendar::{EditorPanel, use_panel};
+use crate::screens::client_review::use_client_marks;
 use crate::screens::compose::write_in;
 use crate::screens::looks::{RedrawQuestion, SuggestedName};
 use crate::screens::questions::Questions;
@@ -83,6 +84,8 @@ pub fn Review(props: &Props) -> Html {
     let (t, persona) = (texts.week_plan, props.persona);
     let (planned, panel) = (use_planned_drafts(), use_panel());
     let may_edit = !use_reads_only(Some(persona));
+    let clients = use_client_marks();
+    let has_team = use_team().is_some();
     let has_model = use_query(GetAssistant {}).data.map(|assistant| assistant.model.is_some());
     let has_account = use_query_for(Some(persona), ListAccounts {}).data.map(|accounts| !accounts.is_empty());
     let (connect, connect_dialog) = use_connect(persona);
@@ -130,7 +133,9 @@ pub fn Review(props: &Props) -> Html {
     let answer = use_answer(persona, may_plan && !is_local_only, ondone);
     let is_running = planning.is_busy() || answer.is_busy || run.is_some_and(|run| run.running);
     let is_writing = is_running || !replacing.borrow().is_empty();
-    let unwritten = drafts.iter().filter(|draft| draft.is_unwritten() && !draft.topic.is_own()).count();
+    let awaits_writer =
+        |draft: &PlannedDraftView| draft.is_unwritten() && !draft.topic.is_own() && clients.state(draft.post).is_none();
+    let unwritten = drafts.iter().filter(|draft| awaits_writer(draft)).count();
     let index = (*position).min(drafts.len().saturating_sub(1));
     let current = drafts.get(index).map(|draft| draft.post);
 
@@ -338,11 +343,11 @@ pub fn Review(props: &Props) -> Html {
         let stage = match run.filter(|run| run.running) {
             _ if replacing.borrow().contains(&draft.post) => Stage::Writing,
             Some(run) if run.writing == Some(draft.post) => Stage::Writing,
-            Some(run) if run.total > 0 && draft.is_unwritten() && !draft.topic.is_own() => Stage::Queued,
+            Some(run) if run.total > 0 && awaits_writer(draft) => Stage::Queued,
             _ => Stage::Ready,
         };
         let (is_current, has_model) = (current == Some(draft.post), has_model == Some(true));
-        html! { <Card key={draft.post.to_string()} draft={(*draft).clone()} {stage} {is_current} {has_model} {may_edit} act={act.clone()} /> }
+        html! { <Card key={draft.post.to_string()} draft={(*draft).clone()} {stage} {is_current} {has_model} {may_edit} clients={clients.clone()} act={act.clone()} /> }
     });
     let cards: Html = cards.collect();
     let body = view(&planned, html! { <Skeleton rows=6 /> }, |_| match drafts.is_empty() {
@@ -392,7 +397,7 @@ pub fn Review(props: &Props) -> Html {
                 if is_writing { { progress(run, waiting, (!answer.is_busy).then_some(&stop), texts) } }
                 <div id="week-plan" class="week-plan" data-writing={is_writing.to_string()}>
                     if let Some(error) = error { { failure(error, texts) } }
-                    if let Some((done, week)) = result { { outcome(done, week, &open, texts) } }
+                    if let Some((done, week)) = result { { outcome(done, week, has_team, &open, texts) } }
                     if let Some(done) = imported { { remarks(done, &toaster) } }
                     if may_edit { <SuggestedName {persona} /><RedrawQuestion {persona} />{ add.notice } }
                     if has_chat {

@@ -66,7 +66,7 @@ impl WeekTool {
                 ToolDefinition {
                     name: ImportWeekPlan::NAME,
                     description: "Checks a plan that answers get_week_brief, and saves its posts as drafts with pictures. A post \
-                        replaces its slot's planned draft, unless a person kept or edited that. If the reply has a follow_up, do \
+                        replaces its slot's planned draft, unless a person touched that. If the reply has a follow_up, do \
                         what it asks and import again. Nothing is sent until a person schedules it.",
                     parameters: object(&["text"], json!({ "persona": persona, "accounts": accounts, "text": plan })),
                 }

@@ -25,7 +25,7 @@ use super::compose::Composed;
 use super::runs::Run;
 use super::slots::Place;
 use super::stored::{self, Entry};
-use super::{DAY_S, Planner, check_accounts, name, persona_of, slots};
+use super::{DAY_S, Planner, check_accounts, name, notes, persona_of, slots};
 use crate::ai::bad_request;
 
 /// For a writer that doesn't say what it is called.
@@ -66,7 +66,7 @@ fn first_day(engine: &Engine, persona: PersonaId, plan: &Plan) -> Result<Option<
     if code.is_some_and(|(whose, _)| !whose.eq_ignore_ascii_case(&code_of(persona))) {
         return Err(bad_request(engine.texts().week_plan.answer_other_persona()));
     }
-    let of_code = code.and_then(|(_, day)| Date::strptime("%Y%m%d", day.get(..8)?).ok());
+    let of_code = code.and_then(|_| plan.first_day());
     Ok(of_code.or_else(|| plan.posts.iter().filter_map(|post| post.day).min()))
 }
 
@@ -83,7 +83,8 @@ pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&st
     if text.chars().nth(ImportWeekPlan::TEXT_MAX).is_some() {
         return Err(refusal(engine, Unreadable::TooLarge));
     }
-    let plan = blocking(move || Plan::read(&text)).await?.map_err(|why| refusal(engine, why))?;
+    let today = engine.time_zone().to_datetime(engine.now()).date();
+    let plan = blocking(move || Plan::read_near(&text, Some(today))).await?.map_err(|why| refusal(engine, why))?;
     let first = first_day(engine, persona, &plan)?;
     let piece = plan
         .code
@@ -115,7 +116,11 @@ pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&st
     let mut replaced: Vec<Place> = posts.iter().map(|(place, _)| place).chain(by_rules).cloned().collect();
     replaced.sort_by_key(|place| place.slot.at);
     let week = Arc::new(planner.week(&replaced, candidates).await?.week);
+    let assigned: Vec<_> = posts.iter().map(|(place, post)| (place.slot.at, notes::left_out(engine, post))).collect();
     let placed = check(&week, posts).await?;
+    let unplaced = assigned.into_iter().filter(|(at, _)| placed.iter().all(|(place, ..)| place.slot.at != *at));
+    result.notes.extend(unplaced.map(|(_, note)| note));
+    result.notes.extend(plan.superseded.iter().map(|post| notes::superseded(engine, post)));
     let is_foreign = placed.iter().all(|(.., checked)| checked.topic.source.text.is_empty());
     if plan.code.is_none() && is_foreign && result.unchanged == 0 && !placed.is_empty() {
         return Err(bad_request(t.answer_other_persona()));
@@ -133,6 +138,7 @@ pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&st
     };
     let missing: Vec<_> = free.iter().filter(is_missing).map(|place| place.slot.when.local).collect();
     result.notes.extend((!missing.is_empty()).then(|| t.answer_incomplete(missing.len())));
+    result.notes.extend((missing.is_empty() && plan.is_incomplete).then(|| t.answer_unread().to_owned()));
     result.follow_up = follow_up(
         plan.code.as_deref().filter(|code| code.starts_with(&code_of(persona))).unwrap_or(&week.code),
         &missing,
@@ -151,7 +157,7 @@ pub(super) async fn check(week: &Arc<Week>, posts: Vec<(Place, Post)>) -> Result
         for (place, mut post) in posts {
             let own = place.own_words().filter(|_| !week.is_piece);
             if let Some(own) = &own {
-                if !post.quotes(&own.source.text) {
+                if !post.polishes(own) {
                     continue;
                 }
                 // an answer leaves out what its question names
@@ -205,7 +211,8 @@ impl Planner {
 
     /// Takes a place from `free` for each post: that of its draft, its own slot, or else the next one without a written draft.
     fn assign(&self, posts: Vec<Post>, free: &mut Vec<Place>, result: &mut WeekImported) -> Vec<(Place, Post)> {
-        let t = self.call.engine.texts().week_plan;
+        let engine = &*self.call.engine;
+        let t = engine.texts().week_plan;
         let (mut placed, mut new, mut homeless) = (Vec::new(), Vec::new(), Vec::new());
         for post in posts {
             let has_draft = |place: &Place| place.entry.as_ref().is_some_and(|entry| is_from(entry, &post));
@@ -216,28 +223,31 @@ impl Planner {
             }
         }
         for post in new {
-            let suits = |place: &Place| {
-                self.piece.is_some() || place.own_words().is_none_or(|own| post.quotes(&own.source.text))
-            };
+            let suits = |place: &Place| self.piece.is_some() || place.own_words().is_none_or(|own| post.polishes(&own));
             match free.iter().position(|place| post.is_for(place.slot.when.local) && suits(place)) {
                 Some(at) => placed.push((free.remove(at), post)),
                 None => homeless.push(post),
             }
         }
-        let (mut moved, mut left) = (0_usize, 0_usize);
+        let mut other_days = 0_usize;
+        let mut moved = Vec::new();
+        let mut left = Vec::new();
         for post in homeless {
             let is_vacant = |place: &Place| self.is_vacant(place);
             let later = free.iter().position(|place| is_vacant(place) && Some(place.slot.day()) >= post.day);
             match later.or_else(|| free.iter().position(is_vacant)).map(|at| free.remove(at)) {
                 Some(place) => {
-                    moved += usize::from(post.day.is_some_and(|day| day != place.slot.day()));
+                    other_days += usize::from(post.day.is_some_and(|day| day != place.slot.day()));
+                    moved.extend(notes::moved(engine, &post, &place.slot));
                     placed.push((place, post));
                 }
-                None => left += 1,
+                None => left.push(notes::left_out(engine, &post)),
             }
         }
-        result.notes.extend((moved > 0).then(|| t.answer_moved(moved)));
-        result.notes.extend((left > 0).then(|| t.answer_no_room(left)));
+        result.notes.extend((other_days > 0).then(|| t.answer_moved(other_days)));
+        result.notes.extend(moved);
+        result.notes.extend((!left.is_empty()).then(|| t.answer_no_room(left.len())));
+        result.notes.extend(left);
         placed.sort_by_key(|(place, _)| place.slot.at);
         placed
     }
@@ -271,12 +281,13 @@ impl Planner {
             place.entry.is_none()
                 && now.iter().any(|entry| entry.is_open() && entry.time.at == place.slot.at && shares(entry))
         };
-        placed.retain(|(place, ..)| !is_taken(place));
+        let taken = placed.extract_if(.., |(place, ..)| is_taken(place));
+        result.notes.extend(taken.map(|(_, post, _)| notes::left_out(engine, &post)));
         let pictures = self.pictures_by_writer(&week, &remarks, &placed).await?;
         // drawing takes most of the time, and the host limits how many pictures are drawn at once
         let composing = placed.iter().zip(&pictures).map(|(post, picture)| self.compose(&week, post, picture, writer));
         let drafts = join_all(Vec::from_iter(composing)).await;
-        for ((place, ..), composed) in placed.iter().zip(drafts) {
+        for ((place, written, checked), composed) in placed.iter().zip(drafts) {
             let Composed { mut draft, proposal, note } = composed?;
             draft.labels.extend(label.map(str::to_owned));
             let is_doubtful = !proposal.problems.is_empty();
@@ -300,6 +311,7 @@ impl Planner {
                             Some(Reject::Stale { .. } | Reject::NotFound | Reject::Exists)
                         ) =>
                     {
+                        result.notes.push(notes::left_out(engine, written));
                         continue;
                     }
                     Err(error) => return Err(error),
@@ -307,6 +319,7 @@ impl Planner {
             };
             result.doubtful.extend(is_doubtful.then_some(post));
             result.notes.extend(note);
+            result.notes.extend(notes::marks(engine, written, &checked.marks));
         }
         name::suggest(&self.call, &week, &remarks, result).await
     }

@@ -4,6 +4,7 @@ use contract::ApiError;
 use contract::week_plan::{Another, PlanProblem, PlannedDraftReplaced, ReplacePlannedDraft};
 use domain::document::planned_draft::Proposal;
 use domain::id::PostId;
+use domain::mutation::Since;
 use domain::post::Draft;
 use domain::{Mutation, Reject};
 use engine_core::dispatch::{Call, handler};
@@ -36,7 +37,8 @@ async fn replace_planned_draft(call: &Call, command: ReplacePlannedDraft) -> Res
 async fn unchanged(engine: &Engine, asked: &Entry) -> Result<Entry, ApiError> {
     let entry = stored::open(engine, asked.post.id).await?;
     let is_changed_by_hand = entry.is_edited() || entry.has_chosen_picture;
-    if (is_changed_by_hand && entry.post.draft != asked.post.draft) || (entry.planned.kept && !asked.planned.kept) {
+    let is_newly_reserved = (entry.planned.kept && !asked.planned.kept) || (entry.was_sent && !asked.was_sent);
+    if (is_changed_by_hand && entry.post.draft != asked.post.draft) || is_newly_reserved {
         return Err(Reject::Stale { read: asked.post.version, current: entry.post.version }.into());
     }
     Ok(entry)
@@ -57,8 +59,9 @@ impl Planner {
             if draft == entry.post.draft {
                 return Ok((post, Vec::new()));
             }
-            let done =
-                engine.mutate(Mutation::EditDraft { post, read: entry.post.version, draft, since: None }).await?;
+            // the rules refuse this for a draft that a colleague has touched meanwhile; only the user replaces a sent one
+            let since = (!entry.was_sent).then(|| Box::new(Since::exactly(entry.post.draft.clone())));
+            let done = engine.mutate(Mutation::EditDraft { post, read: entry.post.version, draft, since }).await?;
             return Ok((post, Vec::from_iter(done.undo())));
         }
         // an idea has a post of its own

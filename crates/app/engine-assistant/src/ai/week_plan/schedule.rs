@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use contract::ApiError;
 use contract::week_plan::{NotScheduled, PlanProblem, PlannedDraftsScheduled, SchedulePlannedDrafts, SeenDraft};
+use domain::clearance::Obstacle;
 use domain::job::plus;
 use domain::mutation::PostsChange;
 use domain::network::Network;
@@ -11,12 +12,14 @@ use domain::post::Post;
 use domain::{Key, Mutation, Reject};
 use engine_core::dispatch::{Call, handler};
 use engine_core::errors::storage;
+use engine_delivery::clearance::obstacles;
 use engine_planning::posts::many::refusal;
 use engine_planning::posts::policies::review_needed;
 use store::PostFilter;
 
 use super::commands::{check_count, views};
 use super::stored::{self, Entry};
+use crate::ai::bad_request;
 
 #[handler]
 async fn schedule_planned_drafts(
@@ -34,7 +37,7 @@ async fn schedule_planned_drafts(
         let why = match stored::find(engine, post).await?.filter(|entry| !entry.post.deleted) {
             // the same request again, after a lost reply
             Some(entry) if entry.post.is_signed() && entry.post.seen() == seen => {
-                add(&mut result, &entry.post);
+                add(call, &mut result, &entry.post).await?;
                 None
             }
             Some(entry) if entry.is_open() && entry.seen() == seen => {
@@ -59,7 +62,7 @@ async fn schedule_planned_drafts(
         engine.mutate(Mutation::ChangePosts { posts, change: PostsChange::MoveEach { times }, seen, keys }).await?;
     for Entry { post, .. } in ready {
         match done.post(post.id) {
-            Some(post) => add(&mut result, post),
+            Some(post) => add(call, &mut result, post).await?,
             None => {
                 let (title, why) = (post.draft.shown_title(), Reject::NotAsRead.into());
                 result.left.push(NotScheduled { post: post.id, title, why });
@@ -69,14 +72,22 @@ async fn schedule_planned_drafts(
     Ok(PlannedDraftsScheduled { undo: done.undo(), ..result })
 }
 
-fn add(result: &mut PlannedDraftsScheduled, post: &Post) {
-    let list = if post.status.is_in_review() { &mut result.in_review } else { &mut result.scheduled };
+/// A post counts as scheduled only if it needs nobody's approval any more.
+async fn add(call: &Call, result: &mut PlannedDraftsScheduled, post: &Post) -> Result<(), ApiError> {
+    let obstacle = obstacles(&call.engine, &[post]).await?.of_post(post.id);
+    let waits = post.status.is_in_review() || obstacle.is_some_and(Obstacle::is_clients);
+    let list = if waits { &mut result.in_review } else { &mut result.scheduled };
     list.push(post.id);
+    Ok(())
 }
 
 /// Why this draft can't be scheduled with the `others`.
 #[boxed::boxed]
 async fn obstacle(call: &Call, entry: &Entry, others: &[Entry]) -> Result<Option<ApiError>, ApiError> {
+    let obstacle = obstacles(&call.engine, &[&entry.post]).await?.of_post(entry.post.id);
+    if let Some(Obstacle::ClientRejected { .. }) = obstacle {
+        return Ok(Some(bad_request(call.engine.texts().week_plan.client_stops())));
+    }
     if let Some(reject) = refusal(call, entry.post.id, &PostsChange::MoveTo { when: entry.when() }).await? {
         return Ok(Some(reject.into()));
     }

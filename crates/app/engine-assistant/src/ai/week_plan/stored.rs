@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use assistant::week_plan::current;
 use contract::ApiError;
+use domain::document::client_decisions::ClientDecisions;
 use domain::document::planned_draft::{PictureKind, PlannedDraft, Proposal, Topic};
 use domain::document::{Document, Typed};
 use domain::hash::ContentHash;
@@ -55,6 +56,8 @@ pub(super) struct Entry {
     pub proposal: Proposal,
     /// The user gave it another design or photo, which is no edit of its words.
     pub has_chosen_picture: bool,
+    /// It was sent to the client, whatever they answered.
+    pub was_sent: bool,
 }
 
 impl Entry {
@@ -69,6 +72,7 @@ impl Entry {
             planned,
             post,
             has_chosen_picture: false,
+            was_sent: false,
         })
     }
 
@@ -84,9 +88,9 @@ impl Entry {
         self.proposal.hash != Proposal::hash_of(&self.post.draft)
     }
 
-    /// Nobody has kept, edited, scheduled or discarded it, or chosen its picture.
+    /// Nobody has kept, edited, scheduled or discarded it, chosen its picture or sent it to the client.
     pub(super) fn is_untouched(&self) -> bool {
-        self.is_open() && !self.planned.kept && !self.is_edited() && !self.has_chosen_picture
+        self.is_open() && !self.planned.kept && !self.is_edited() && !self.has_chosen_picture && !self.was_sent
     }
 
     pub(super) fn is_unwritten(&self) -> bool {
@@ -95,8 +99,14 @@ impl Entry {
 
     /// What the user handed in for it, after what it answers or is a part of. A writer may polish that, but not replace it.
     pub(super) fn own_words(&self) -> Option<Topic> {
-        let mut topic =
-            self.planned.proposals.iter().find(|one| one.topic.is_own() && self.proposal.topic.is_own())?.topic.clone();
+        let current = Some(&self.proposal.topic).filter(|topic| topic.is_own())?;
+        // the list may also have a colleague's words, which lost this slot
+        let is_its_source = |topic: &&Topic| {
+            let is_quoted = |line: &str| topic.source.text.contains(line) || topic.origin.contains(line);
+            topic.is_own() && topic.origin == current.origin && current.source.text.lines().any(is_quoted)
+        };
+        let mut topics = self.planned.proposals.iter().map(|one| &one.topic);
+        let mut topic = topics.find(is_its_source).unwrap_or(current).clone();
         topic.source.text = format!("{}\n{}", topic.origin, topic.source.text).trim().to_owned();
         topic.reason = topic.reason.lines().next().unwrap_or_default().to_owned();
         Some(topic)
@@ -150,6 +160,8 @@ async fn with_posts(engine: &Engine, documents: Vec<Typed<PlannedDraft>>) -> Res
     for entry in &mut entries {
         if entry.is_open() {
             entry.has_chosen_picture = engine_cards::has_chosen_picture(engine, entry.post.id, &entry.proposal).await?;
+            let decisions = engine.document::<ClientDecisions>(ClientDecisions::id_of(entry.post.id, entry.persona));
+            entry.was_sent = decisions.await?.is_some_and(|decisions| !decisions.text.entries.is_empty());
         }
     }
     Ok(entries)

@@ -64,10 +64,13 @@ pub(super) async fn read(call: &Call, command: DraftPiece) -> Result<(Piece, Str
 }
 
 async fn of_text(name: &str, text: String) -> Result<Piece, ApiError> {
-    if text.len() > TEXT_MAX {
-        return Err(refusal(name, SourceProblem::TooLong));
-    }
-    blocking(move || Piece::read(&text)).await
+    let piece = blocking(move || (text.len() <= TEXT_MAX || is_captions(&text)).then(|| Piece::read(&text))).await?;
+    piece.ok_or_else(|| refusal(name, SourceProblem::TooLong))
+}
+
+/// Captions are mostly times and repeats, so only their words count towards the limit.
+fn is_captions(text: &str) -> bool {
+    text.len() <= tabular::BYTES_MAX && domain::captions::sentences(text).is_ok()
 }
 
 #[boxed::boxed]
@@ -80,6 +83,11 @@ async fn of_file(call: &Call, name: &str, bytes: Vec<u8>, content_type: String) 
             Piece::of_page(&page.title, &page.text)
         })
         .await;
+    }
+    let (captions, bytes) =
+        blocking(move || (tabular::read_text(&bytes).ok().filter(|text| is_captions(text)), bytes)).await?;
+    if let Some(captions) = captions {
+        return of_text(name, captions).await;
     }
     let page = Box::pin(extract_or_recognise(&call.engine, name.to_owned(), bytes, content_type)).await?;
     of_text(name, page.map_err(|problem| refusal(name, problem))?.text).await

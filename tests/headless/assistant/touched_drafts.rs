@@ -1,0 +1,125 @@
+//! A planned draft that a person touched is theirs, and a pasted plan says what became of each of its posts.
+
+use base64::Engine as _;
+use serde_json::{Value, json};
+use testkit::{TeamServer, until};
+
+use super::Scene;
+use super::week_plan::{drafts, edit, list, next_week, plan, schedule, set_up};
+use crate::ada::{Program, ask};
+use crate::teams::{PATIENCE, bakery};
+
+const RYE: &str = "Our seeded rye costs £5.20.";
+const TERRACE: &str = "Twenty seats stand beneath an old walnut tree.";
+const VOUCHERS: &str = "Printed on recycled paper and valid at the counter.";
+const ANSWER: &str = "Croissants take three days of patient folding.";
+
+fn post(draft: &Value, title: &str, text: &str) -> Value {
+    json!({ "slot": draft["when"]["local"], "title": title, "text": text, "support": [text] })
+}
+
+fn paste(program: &impl Program, posts: &[Value]) -> String {
+    ask(program, "import_week_plan", json!({ "text": json!({ "posts": posts }).to_string() }))["notes"].to_string()
+}
+
+fn answer(program: &impl Program) {
+    let question = ask(program, "list_questions", json!({}))["questions"][0]["id"].take();
+    ask(program, "answer_question", json!({ "question": question, "text": ANSWER }));
+}
+
+#[test]
+fn drafts_that_the_client_saw_outlast_a_paste_and_are_scheduled_as_the_client_answered() {
+    let scene = Scene::bare();
+    let persona = set_up(&scene.laptop, &["linkedin"]);
+    plan(&scene.laptop);
+    let week = drafts(&scene.laptop);
+    let posts: Value = week.iter().map(|draft| draft["post"].clone()).collect();
+    let review = scene.ask("export_review", json!({ "persona": persona, "posts": posts }))["review"].take();
+    scene.ask("import_review", json!({ "review": review, "approved": [1], "changes_requested": [2] }));
+
+    let mut vague = post(&week[0], "Vouchers", VOUCHERS);
+    vague["slot"] = json!("whenever");
+    let marked = format!("{TERRACE}[web:2]");
+    let notes = paste(&scene.laptop, &[post(&week[0], "Rye", RYE), post(&week[0], "Terrace", &marked), vague]);
+    for said in ["“Rye” was written for", "“Terrace” was written for", "read the slot “whenever”", "know: [web:2]"]
+    {
+        assert!(notes.contains(said), "{said}: {notes}");
+    }
+    let after = drafts(&scene.laptop);
+    assert!(after.len() == 6 && week.iter().all(|draft| after.contains(draft)), "{after:?}");
+
+    let due: jiff::Timestamp = week[0]["at"].as_str().unwrap().parse().unwrap();
+    let ahead = due.duration_since(testkit::scripted::now()) - jiff::SignedDuration::from_hours(1);
+    scene.clock.set_by(ahead);
+    let scene = scene.restarted();
+    let is_reminder = |body: &String| body.starts_with("1 draft that the client approved is due");
+    until("the user is reminded", PATIENCE, || scene.ground.desktop.bodies().into_iter().find(is_reminder));
+
+    scene.ask("require_client_approval", json!({ "persona": persona, "required": true }));
+    let done = schedule(&scene.laptop, &week);
+    assert_eq!(
+        json!([done["scheduled"], done["left"][0]["post"], done["in_review"]]),
+        json!([[posts[0]], posts[1], [posts[2]]]),
+        "{done}"
+    );
+}
+
+#[test]
+fn a_writer_may_tidy_an_answer_but_not_replace_it() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["linkedin"]);
+    answer(&scene.laptop);
+    let own = drafts(&scene.laptop).remove(0);
+    let mut written = post(&own, "Pastry", ANSWER);
+    written["text"] = json!("Good things come to those who wait.");
+    paste(&scene.laptop, &[written]);
+    assert_eq!(drafts(&scene.laptop)[0], own);
+    paste(&scene.laptop, &[post(&own, "Pastry", ANSWER)]);
+    assert_eq!(drafts(&scene.laptop)[0]["text"], ANSWER);
+}
+
+#[test]
+fn a_caption_file_is_measured_by_its_words() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["linkedin"]);
+    let settings = "align:start position:0% ".repeat(100);
+    let cue = |at: usize| {
+        let time = format!("00:{:02}:{:02}", at / 60, at % 60);
+        format!("{time}.000 --> {time}.900 {settings}\nloaf {at}\n\n")
+    };
+    let captions = format!("WEBVTT\n\n{}", (0..200).map(cue).collect::<String>());
+    assert!(captions.len() > 450_000);
+    let data = base64::engine::general_purpose::STANDARD.encode(captions);
+    let piece = scene.ask("draft_piece", json!({ "name": "talk.vtt", "data": data }))["piece"].take();
+    assert!(scene.ask("get_fact", json!({ "fact": piece }))["text"].as_str().unwrap().starts_with("loaf 0 loaf 1 "));
+}
+
+#[test]
+fn offline_words_outlast_a_colleagues_paste_whoever_syncs_first() {
+    let Some(mut server) = TeamServer::start() else { return };
+    let (ada, ben) = bakery(&server);
+    set_up(&ada, &["linkedin"]);
+    plan(&ada);
+    [&ada, &ben].into_iter().for_each(|laptop| laptop.settles());
+    let week = drafts(&ben);
+    server.stop();
+    edit(&ben, &week[0], "Written on the train.");
+    ask(&ben, "keep_planned_draft", json!({ "post": week[1]["post"], "kept": true }));
+    answer(&ben);
+    let own = drafts(&ben).into_iter().find(|draft| draft["text"].as_str().unwrap().contains(ANSWER)).unwrap();
+    assert!(own["when"]["local"].as_str().unwrap() < next_week().to_string().as_str());
+    paste(&ada, &[post(&own, "Vouchers", VOUCHERS), post(&week[0], "Rye", RYE), post(&week[1], "Terrace", TERRACE)]);
+    server.begin();
+    [&ada, &ben, &ada, &ben].into_iter().for_each(|laptop| laptop.settles());
+
+    let text = |post: &Value| {
+        ask(&ada, "get_post", json!({ "post": post }))["post"]["draft"]["base"]["parts"][0]["text"].take()
+    };
+    let today = ask(&ada, "get_today", json!({}));
+    let planned = drafts(&ada);
+    let texts: Vec<Value> = list(&today["drafts"]).iter().chain(&planned).map(|one| text(&one["post"])).collect();
+    for words in [&json!("Written on the train."), &week[1]["text"], &own["text"]] {
+        assert!(texts.contains(words), "{words}: {texts:?}");
+    }
+    assert_eq!(json!([ada.team()["attention"], ben.team()["attention"]]), json!([[], []]));
+}
