@@ -32,7 +32,7 @@ const TOPICS: &[(&str, &[&str])] = &[
     ("Personas and facts", &["personas", "website", "owners", "audiences", "facts", "dates"]),
     ("Inbox", &["inbox", "replies", "bursts", "inbox_insights"]),
     ("Assistant", &["assistant", "week_plan", "week_brief", "questions", "ask", "models", "model_setup"]),
-    ("Insights and reports", &["analytics", "insights", "reports", "client_reviews", "metrics_import"]),
+    ("Insights and reports", &["analytics", "insights", "reports", "client_reviews", "client_stops", "metrics_import"]),
     ("Trends and listening", &["trends", "recommendations", "listening"]),
     ("Automations", &["automations"]),
     ("Teams", &["teams", "phone"]),

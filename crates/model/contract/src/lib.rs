@@ -22,6 +22,7 @@ pub mod campaigns;
 pub mod cards;
 pub mod changes;
 pub mod client_reviews;
+pub mod client_stops;
 mod command;
 pub mod comments;
 pub mod connection_check;

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use domain::id::OrganisationId;
+use domain::release::Release;
 use domain::team::Right;
-use domain::{Context, Edition, Mutation, Scope};
+use domain::{Context, Mutation, Scope};
 use wire::hash::{Digest, Link, mutation_hash, row_hash, row_sum};
 
 use crate::batch::{Batch, Kept};
@@ -170,12 +171,9 @@ pub async fn replay(organisation: OrganisationId, tx: &mut dyn OrgTx, rules: Rul
             };
             batch.expected = Some(line.result);
             // an entry doesn't say which version judged it, and during an upgrade two take turns
-            let earlier = Edition::ALL.map(|edition| match edition {
-                Edition::Current => (edition, domain::apply_0_4 as Rules),
-                Edition::V0_3 | Edition::V0_2 => (edition, rules),
-            });
-            for (edition, rules) in std::iter::once((Edition::Current, rules)).chain(earlier) {
-                let context = Context { edition, ..context };
+            for release in Release::ALL {
+                let rules = if *release == Release::Current { rules } else { release.rules() };
+                let context = Context { edition: release.edition(), ..context };
                 if batch.judge(empty.as_mut(), rules, &context, line.client, &sealed).await?.is_err()
                     || !batch.log.is_empty()
                 {

@@ -14,6 +14,7 @@ mod admission;
 mod audit;
 mod batch;
 mod bootstrap;
+pub mod clearance;
 mod clock;
 mod commit;
 mod committer;

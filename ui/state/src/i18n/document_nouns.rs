@@ -16,7 +16,12 @@ impl super::DocumentNounsTexts {
             Type::Campaign => self.root().campaigns.campaign(),
             Type::CardTemplate => self.root().cards.card_template(),
             Type::ImageCard | Type::CardDesign => self.root().cards.card(),
-            Type::ClientPolicy | Type::ClientReview | Type::ClientDecisions => self.root().client_review.approval(),
+            Type::ClientPolicy
+            | Type::ClientReview
+            | Type::ClientDecisions
+            | Type::ClientRejections
+            | Type::ClientLifts
+            | Type::ClientGuests => self.root().client_review.approval(),
             Type::Contact => self.contact(),
             Type::EventCalendar => self.root().dates.events(),
             Type::HolidayChoice => self.root().dates.holidays(),

@@ -293,6 +293,11 @@ fn recount(set: View<'_>, posts: &[PostId]) -> Decided {
             }
         }
     }
+    // the rules can't search for the copies of a rejected post, so a computer names those that a person has
+    if set.is_after_0_5() {
+        let in_reach = posts.iter().copied().filter(|id| set.post(*id).is_ok_and(|post| !post.deleted));
+        writes.extend(super::clients::take_back(set, &[], &in_reach.collect())?);
+    }
     if writes.is_empty() { Err(Reject::Empty { field: Field::Posts }.into()) } else { Ok(writes) }
 }
 

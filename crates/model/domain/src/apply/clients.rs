@@ -1,44 +1,109 @@
 //! A client's approval, as a user reports it. It is needed besides a team's approvals, and never replaces one.
 
-use std::collections::BTreeSet;
+use std::collections::btree_map::Entry as Slot;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::posts::{finish, job_ids, jobs_of};
-use super::{Decided, View};
-use crate::document::client_decisions::{ClientDecisions, Entry};
+use super::{Decided, View, rejections};
+use crate::clearance::{Client, Obstacle};
+use crate::document::client_decisions::{ClientDecisions, ClientState, Entry};
 use crate::document::client_policy::ClientPolicy;
 use crate::document::client_review::ClientReview;
 use crate::document::{Body, Document, Type, Write};
-use crate::id::{AccountId, DocumentId, PostId};
+use crate::id::{AccountId, DocumentId, PersonaId, PostId};
 use crate::job::{Job, JobState, Reason};
 use crate::mutation::Mutation;
 use crate::post::Post;
 use crate::record::{Key, Record};
 use crate::reject::Reject;
 
-/// Whether no client keeps the post from going to this account.
-pub(super) fn agree(view: View<'_>, post: &Post, account: AccountId) -> Decided<bool> {
-    Ok(!view.is_after_0_4() || agree_after(view.whole(), &[], post, account)?)
+/// The clients that a rule has read so far. Their documents can be long, so each is read once.
+#[derive(Default)]
+pub(super) struct Clients(BTreeMap<PersonaId, Client>);
+
+impl Clients {
+    pub(super) fn get(&mut self, view: View<'_>, writes: &[Record], id: PersonaId) -> Decided<&Client> {
+        let slot = match self.0.entry(id) {
+            Slot::Occupied(known) => return Ok(known.into_mut()),
+            Slot::Vacant(slot) => slot,
+        };
+        view.need(client_keys(id))?;
+        let find = |id| {
+            let key = Key::Document(id);
+            match writes.iter().find(|record| record.key() == key).or(view.get(key).flatten()) {
+                Some(Record::Document(document)) => Some(document),
+                _ => None,
+            }
+        };
+        Ok(slot.insert(Client::read(id, view.persona(id).ok(), find)))
+    }
+
+    /// Why a client keeps the post from this account, once `writes` are stored. A rejection comes before a missing approval.
+    pub(super) fn obstacle(
+        &mut self,
+        view: View<'_>,
+        writes: &[Record],
+        post: &Post,
+        account: AccountId,
+    ) -> Decided<Option<Obstacle>> {
+        let view = view.whole();
+        if !view.is_after_0_4() {
+            return Ok(None);
+        }
+        // a limited member's computer may not have the account
+        let Some(Record::Account(account)) = view.find(Key::Account(account))? else { return Ok(None) };
+        let own = ClientDecisions::clients(post, account);
+        let personas = if view.is_after_0_5() { Client::concerned(post, account) } else { own.clone() };
+        view.need(personas.iter().flat_map(|client| keys(post, *client)))?;
+        let mut awaited = None;
+        for id in personas {
+            let decisions: ClientDecisions = read(view, writes, ClientDecisions::id_of(post.id, id))?;
+            let client = self.get(view, writes, id)?;
+            let state =
+                if view.is_after_0_5() { client.standing(post, &decisions).state } else { decisions.state(post).0 };
+            if state == ClientState::ChangesRequested {
+                return Ok(Some(Obstacle::ClientRejected { client: id }));
+            }
+            if own.contains(&id) && state.stops(client.requires_approval(post)) {
+                awaited.get_or_insert(Obstacle::ClientAwaited { client: id, state });
+            }
+        }
+        Ok(awaited)
+    }
 }
 
-fn agree_after(view: View<'_>, writes: &[Record], post: &Post, account: AccountId) -> Decided<bool> {
-    // a limited member's computer may not have the account
-    let Some(Record::Account(account)) = view.find(Key::Account(account))? else { return Ok(true) };
-    let clients = ClientDecisions::clients(post, account);
-    let ids = |client| [ClientPolicy::id_of(client), ClientDecisions::id_of(post.id, client)];
-    view.need(clients.iter().copied().flat_map(ids).map(Key::Document))?;
-    for client in clients {
-        let [policy, decisions] = ids(client);
-        let policy: ClientPolicy = read(view, writes, policy)?;
-        let required = policy.required && policy.covers(view.persona(client)?, post);
-        if read::<ClientDecisions>(view, writes, decisions)?.state(post).0.stops(required) {
-            return Ok(false);
-        }
-    }
-    Ok(true)
+fn client_keys(client: PersonaId) -> impl Iterator<Item = Key> {
+    Client::documents(client).into_iter().map(Key::Document).chain([Key::Persona(client)])
+}
+
+fn keys(post: &Post, client: PersonaId) -> impl Iterator<Item = Key> + use<> {
+    client_keys(client).chain([Key::Document(ClientDecisions::id_of(post.id, client))])
+}
+
+/// Those whom any of a post's accounts concerns. The accounts must be loaded.
+pub(super) fn clients_of(view: View<'_>, post: &Post) -> BTreeSet<PersonaId> {
+    let accounts = post.draft.targets.iter().filter_map(|target| view.whole().account(target.account).ok());
+    accounts.flat_map(|account| Client::concerned(post, account)).collect()
+}
+
+/// Asks for the records of all posts at once, because each request restarts the rule.
+pub(super) fn load(view: View<'_>, posts: &[&Post]) -> Decided<()> {
+    view.need(posts.iter().flat_map(|post| &post.draft.targets).map(|target| Key::Account(target.account)))?;
+    view.need(posts.iter().flat_map(|post| clients_of(view, post).into_iter().flat_map(|client| keys(post, client))))
+}
+
+/// Whether no client keeps the post from going to this account.
+pub(super) fn agree(view: View<'_>, post: &Post, account: AccountId) -> Decided<bool> {
+    Ok(Clients::default().obstacle(view, &[], post, account)?.is_none())
+}
+
+/// A document that the rules keep, with this body.
+pub(super) fn written<B: Body>(view: View<'_>, id: DocumentId, body: &B) -> Decided<Record> {
+    Ok(Record::Document(Write::edit(id, body, None).applied(None, view.context().now)?))
 }
 
 /// The document as it is among `writes`, or else as it is stored. Blank if there is none.
-fn read<B: Body>(view: View<'_>, writes: &[Record], id: DocumentId) -> Decided<B> {
+pub(super) fn read<B: Body>(view: View<'_>, writes: &[Record], id: DocumentId) -> Decided<B> {
     let key = Key::Document(id);
     Ok(match writes.iter().find(|record| record.key() == key).or(view.find(key)?) {
         Some(Record::Document(document)) => document.read().map(|typed| typed.text).unwrap_or_default(),
@@ -65,8 +130,9 @@ pub(super) fn follow(view: View<'_>, mutation: &Mutation, writes: &[Record]) -> 
             if old.persona.and(new.persona).is_some() && (old.persona, &old.posts) != (new.persona, &new.posts) {
                 return Err(Reject::NotAsRead.into());
             }
-            let review = if document.deleted { old } else { new };
-            let mut added = copy_answers(view, document, &review)?;
+            let review = if document.deleted { &old } else { &new };
+            let mut added = copy_answers(view, document, review)?;
+            added.extend(rejections::answered(view, document, &old, review)?);
             added.extend(take_back(view, &added, &review.posts.iter().map(|shown| shown.post).collect())?);
             Ok(added)
         }
@@ -88,23 +154,26 @@ fn copy_answers(view: View<'_>, document: &Document, review: &ClientReview) -> D
         if !document.deleted && entries.iter().any(|entry| entry.review == document.id && entry.approved == approved) {
             continue;
         }
+        // a fix of the published post may have moved the entry's hash
+        let known = entries.iter().find(|entry| entry.review == document.id && view.is_after_0_5());
+        let hash = known.map_or(shown.hash, |entry| entry.hash);
         entries.retain(|entry| entry.review != document.id);
         entries.extend((!document.deleted).then_some(Entry {
             review: document.id,
             number,
             sent_at: document.created_at,
-            hash: shown.hash,
+            hash,
             approved,
             reported_by: context.actor,
         }));
         let decisions = ClientDecisions { persona: Some(persona), post: Some(shown.post), entries };
-        writes.push(Record::Document(Write::edit(id, &decisions, None).applied(None, context.now)?));
+        writes.push(written(view, id, &decisions)?);
     }
     Ok(writes)
 }
 
 /// Takes stopped deliveries back from the person or the scheduler that has them.
-fn take_back(view: View<'_>, writes: &[Record], posts: &BTreeSet<PostId>) -> Decided {
+pub(super) fn take_back(view: View<'_>, writes: &[Record], posts: &BTreeSet<PostId>) -> Decided {
     view.need(posts.iter().copied().map(Key::Post))?;
     let posts = || posts.iter().filter_map(|id| view.post(*id).ok());
     view.need(posts().flat_map(job_ids).map(Key::Job))?;
@@ -116,12 +185,15 @@ fn take_back(view: View<'_>, writes: &[Record], posts: &BTreeSet<PostId>) -> Dec
         });
         handed_over.extend((!jobs.is_empty()).then_some((post, jobs)));
     }
-    load(view, &handed_over)?;
+    let affected: Vec<&Post> = handed_over.iter().map(|(post, _)| *post).collect();
+    load(view, &affected)?;
+    super::approvals::load(view, affected.iter().copied())?;
+    let mut clients = Clients::default();
     let mut changed = Vec::new();
     for (post, jobs) in handed_over {
         let mut taken = Vec::new();
         for job in jobs {
-            if agree_after(view, writes, post, job.account)? {
+            if clients.obstacle(view, writes, post, job.account)?.is_none() {
                 continue;
             }
             let mut job = job.clone();
@@ -138,15 +210,4 @@ fn take_back(view: View<'_>, writes: &[Record], posts: &BTreeSet<PostId>) -> Dec
         }
     }
     Ok(changed)
-}
-
-/// Asks for the records of all posts at once, because each request restarts the rule.
-fn load(view: View<'_>, posts: &[(&Post, Vec<&Job>)]) -> Decided<()> {
-    let deliveries = || posts.iter().flat_map(|(post, jobs)| jobs.iter().map(move |job| (*post, job.account)));
-    view.need(deliveries().map(|(_, account)| Key::Account(account)))?;
-    view.need(deliveries().flat_map(|(post, account)| {
-        let clients = view.account(account).map(|account| ClientDecisions::clients(post, account)).unwrap_or_default();
-        clients.into_iter().map(move |client| Key::Document(ClientDecisions::id_of(post.id, client)))
-    }))?;
-    super::approvals::load(view, posts.iter().map(|(post, _)| *post))
 }

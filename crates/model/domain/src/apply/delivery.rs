@@ -6,8 +6,9 @@ use jiff::Timestamp;
 
 use super::approvals::{approval, organisation};
 use super::posts::{as_seen, finish, job_ids, jobs_with};
-use super::{Context, Decided, View, clients};
+use super::{Context, Decided, View, clearance, clients};
 use crate::account::Account;
+use crate::clearance::Obstacle;
 use crate::hash::ContentHash;
 use crate::id::{AccountId, JobId, PersonId};
 use crate::job::{Decision, Job, JobPart, JobState, Lookup, Outcome, Plan, Reason, Repeat, plus};
@@ -86,32 +87,20 @@ pub(super) fn only_signed(post: &Post, job: Job, now: Timestamp) -> Result<Job, 
 }
 
 /// What stands there is what was signed off, and what the job was made for.
-fn is_signed(post: &Post, hash: ContentHash) -> bool {
+pub(super) fn is_signed(post: &Post, hash: ContentHash) -> bool {
     !post.deleted
         && post.sign_off.as_ref().is_some_and(|sign_off| sign_off.hash == hash)
         && post.current_hash() == Some(hash)
 }
 
-/// As [`is_signed`], with the reason why not; and those who have to agree have, as of now.
+/// Refuses a delivery that has an obstacle.
 pub(super) fn may_go(set: View<'_>, post: &Post, job: &Job) -> Decided<()> {
-    if post.deleted {
-        return Err(Reject::NotFound.into());
-    }
-    if post.sign_off.is_none() {
-        return Err(Reject::NotSignedOff.into());
-    }
-    // whichever way it was signed: nobody has read this
-    if post.merge.is_some() {
-        return Err(Reject::MergeUnread.into());
-    }
-    if !is_signed(post, job.hash) {
-        return Err(Reject::ChangedAfterSignOff.into());
-    }
-    // what has begun is brought to its end
-    if (job.begun() && job.granted == Some(job.hash)) || is_approved(set, post, job)? {
-        Ok(())
-    } else {
-        Err(Reject::NotApproved.into())
+    let found = clearance::find(set, &mut clients::Clients::default(), post, job.account, Some(job))?;
+    match found.map(|found| found.gravest) {
+        // until 0.5, the job's own state kept a held post from a person or a scheduler
+        Some(Obstacle::Held) if !set.is_after_0_5() => Ok(()),
+        Some(obstacle) => Err(obstacle.reject().into()),
+        None => Ok(()),
     }
 }
 
@@ -143,9 +132,6 @@ fn begin_send(context: &Context, set: View<'_>, id: JobId, fence: u32) -> Decide
     let post = set.post(job.post)?;
     let account = set.account(job.account)?;
     may_go(set, post, job)?;
-    if post.held && !job.begun() {
-        return Err(Reject::OnHold.into());
-    }
     if !account.can_publish() || post.is_manual_for(account) {
         return Err(Reject::AccountUnavailable { account: account.id }.into());
     }

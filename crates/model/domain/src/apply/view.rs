@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use super::{Context, Decided, Edition, Halt};
+use super::{Context, Decided, Halt};
 use crate::id::{AccountId, PersonaId};
 use crate::mutation::Mutation;
 use crate::owners::Links;
 use crate::record::{Key, ReadSet, Record, WorkingSet};
 use crate::reject::Reject;
+use crate::release::Release;
 use crate::scope::{Home, Joint, Scope};
 use crate::team::{Member, OwnRole, Personas, Right, Role};
 
@@ -57,22 +58,26 @@ pub(super) struct View<'a> {
     limited: Option<&'a Member>,
     /// An account is in reach only as long as a persona of the member speaks through it.
     by_persona: bool,
-    as_0_4: bool,
+    release: Release,
 }
 
 impl<'a> View<'a> {
     /// Everything, for a question that nobody asks in their own name.
     pub(super) const fn all(context: &'a Context, set: &'a WorkingSet) -> Self {
-        Self { set, context, limited: None, by_persona: false, as_0_4: false }
+        Self { set, context, limited: None, by_persona: false, release: Release::of(context.edition) }
     }
 
-    pub(super) const fn replaying_0_4(self, as_0_4: bool) -> Self {
-        Self { as_0_4, ..self }
+    pub(super) fn replaying(self, release: Release) -> Self {
+        Self { release: self.release.min(release), ..self }
     }
 
     /// Whether the changes to the rules since 0.4 apply. They do, except while an older log is replayed.
     pub(super) fn is_after_0_4(self) -> bool {
-        !self.as_0_4 && self.context.edition == Edition::Current
+        self.release > Release::V0_4
+    }
+
+    pub(super) fn is_after_0_5(self) -> bool {
+        self.release > Release::V0_5
     }
 
     /// What the actor may see of `set`, to do `mutation`; refused if the role does not let them do it at all.
@@ -114,7 +119,7 @@ impl<'a> View<'a> {
     where
         'a: 'b,
     {
-        Ok(View::of(context, self.set, mutation)?.replaying_0_4(self.as_0_4))
+        Ok(View::of(context, self.set, mutation)?.replaying(self.release))
     }
 
     /// `None`: it is not there, or the actor must not know that it is.

@@ -46,8 +46,10 @@ pub enum ClientState {
     Waiting,
     Approved,
     ChangesRequested,
-    /// It was edited after it was sent, so no answer counts.
+    /// It was edited after it was sent, so no approval counts.
     Edited,
+    /// A person lifted the client's rejection.
+    Lifted,
 }
 
 impl ClientState {
@@ -56,7 +58,7 @@ impl ClientState {
         match self {
             Self::Approved => false,
             Self::ChangesRequested => true,
-            Self::NotSent | Self::Waiting | Self::Edited => required,
+            Self::NotSent | Self::Waiting | Self::Edited | Self::Lifted => required,
         }
     }
 }
@@ -76,7 +78,8 @@ impl ClientDecisions {
         }
     }
 
-    /// The state of the post's present content, and the entry that it follows from.
+    /// What was answered about exactly the post's present content, and the entry that says so. A rejection of other content
+    /// may still stop it.
     pub fn state(&self, post: &Post) -> (ClientState, Option<&Entry>) {
         let Some(last) = self.entries.last() else { return (ClientState::NotSent, None) };
         let hash = ShownPost::of(post).map(|shown| shown.hash);

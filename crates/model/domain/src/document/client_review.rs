@@ -35,7 +35,11 @@ pub struct ShownPost {
 impl ShownPost {
     /// `None` for a post without accounts. The hash leaves out the time, short links, reminders and waived limits.
     pub fn of(post: &Post) -> Option<Self> {
-        let mut content = Draft { short_links: ShortLinks::default(), ..post.draft.clone() };
+        Some(Self { post: post.id, hash: Self::hash_of(&post.draft)? })
+    }
+
+    pub(super) fn hash_of(draft: &Draft) -> Option<ContentHash> {
+        let mut content = Draft { short_links: ShortLinks::default(), ..draft.clone() };
         let variants = content.targets.iter_mut().filter_map(|target| target.variant.as_mut());
         for version in std::iter::once(&mut content.base).chain(variants) {
             for network in Vec::from_iter(version.options.iter().map(|(network, ..)| network)) {
@@ -43,7 +47,7 @@ impl ShownPost {
                 version.options.set(network, crate::text::waiver::KEY, None);
             }
         }
-        Some(Self { post: post.id, hash: ContentHash::of_text(&content)? })
+        ContentHash::of_text(&content)
     }
 }
 

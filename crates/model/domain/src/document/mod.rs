@@ -142,6 +142,9 @@ types! {
         card_design::CardDesign, "card_design", Named;
         chosen_picture::ChosenPicture, "chosen_picture", Named;
         name_suggestion::NameSuggestion, "name_suggestion", Named;
+        client_rejections::ClientRejections, "client_rejections", Named;
+        client_lifts::ClientLifts, "client_lifts", Named;
+        client_guests::ClientGuests, "client_guests", Named;
     ]
 }
 

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::kind::StoredWrite;
 use super::typed::{Checked, json};
-use super::{Body, Document, Kind, merge};
+use super::{Body, Document, Kind, Type, merge};
 use crate::id::{DocumentId, PersonaId};
 use crate::owners::Owners;
 use crate::reject::Reject;
@@ -196,6 +196,12 @@ impl Write {
     pub(crate) fn inverse(&self, old: Option<&Document>) -> Option<Self> {
         let rules = self.document_type().rules();
         let change = match &self.change {
+            _ if self.document_type() == Type::ClientRejections => return None,
+            Change::Edit { body, base }
+                if self.document_type() == Type::ClientReview && Some(body) == base.as_ref() =>
+            {
+                return None;
+            }
             Change::Add { .. } | Change::Restore => Change::Delete,
             Change::Delete => Change::Restore,
             Change::Edit { body, base } => {

@@ -9,7 +9,7 @@ use domain::{Mutation, Reject};
 
 use crate::office::*;
 
-fn deliver(office: &mut Office, post: PostId) -> Result<(), Reject> {
+pub fn deliver(office: &mut Office, post: PostId) -> Result<(), Reject> {
     let job = JobId::of(post, account_id(OTHER_ACCOUNT));
     office.done(EVE, &Mutation::Claim { job });
     let fence = office.job(job).fence;

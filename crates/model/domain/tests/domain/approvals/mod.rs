@@ -2,6 +2,7 @@
 
 mod bulk_edits;
 mod changes;
+mod clients;
 mod edits;
 mod holes;
 mod labels;

@@ -1,0 +1,91 @@
+//! The one function that says whether a delivery may go: sign-off, chains and their guests, clients and holds.
+
+use std::collections::BTreeMap;
+
+use super::approvals::{self, approval};
+use super::clients::Clients;
+use super::delivery::is_signed;
+use super::{Context, Decided, Halt, Step, View};
+use crate::clearance::{Found, Obstacle, Obstacles};
+use crate::id::{AccountId, JobId};
+use crate::job::Job;
+use crate::post::Post;
+use crate::record::{Key, WorkingSet};
+
+/// What keeps each of these posts from each of its accounts, or the records that must be loaded first. It is the same whoever asks.
+pub fn obstacles(context: &Context, set: &WorkingSet, posts: &[&Post]) -> Step<Obstacles> {
+    let view = View::all(context, set);
+    let mut found = Obstacles::default();
+    let mut clients = Clients::default();
+    if let Err(Halt::Need(keys)) = load(view, posts) {
+        return Step::Need(keys);
+    }
+    for post in posts {
+        let mut of_post = BTreeMap::new();
+        for account in post.draft.targets.iter().map(|target| target.account) {
+            let job = view.job(JobId::of(post.id, account)).ok();
+            if job.is_some_and(Job::is_out) {
+                continue;
+            }
+            match find(view, &mut clients, post, account, job) {
+                Ok(found) => of_post.extend(found.map(|found| (account, found))),
+                Err(Halt::Need(keys)) => return Step::Need(keys),
+                // a record that it depends on is gone
+                Err(Halt::Reject(_)) => {
+                    of_post.extend([(account, Found { gravest: Obstacle::Deleted, of_client: None })])
+                }
+            }
+        }
+        found.0.insert(post.id, of_post);
+    }
+    Step::Done(found)
+}
+
+/// Asks for the records of all posts at once, because each request starts the work again.
+fn load(view: View<'_>, posts: &[&Post]) -> Decided<()> {
+    view.need(posts.iter().flat_map(|post| {
+        let accounts = post.draft.targets.iter().map(|target| target.account);
+        accounts.flat_map(|account| [Key::Account(account), Key::Job(JobId::of(post.id, account))])
+    }))?;
+    super::clients::load(view, posts)?;
+    approvals::load(view, posts.iter().copied())
+}
+
+/// The obstacles of one delivery. A draft has no `job`.
+pub(super) fn find(
+    view: View<'_>,
+    clients: &mut Clients,
+    post: &Post,
+    account: AccountId,
+    job: Option<&Job>,
+) -> Decided<Option<Found>> {
+    // a client can't stop a thread halfway
+    let of_client = if job.is_some_and(Job::begun) { None } else { clients.obstacle(view, &[], post, account)? };
+    Ok(gravest(view, post, job, of_client)?.map(|gravest| Found { gravest, of_client }))
+}
+
+fn gravest(view: View<'_>, post: &Post, job: Option<&Job>, of_client: Option<Obstacle>) -> Decided<Option<Obstacle>> {
+    if post.deleted {
+        return Ok(Some(Obstacle::Deleted));
+    }
+    if matches!(of_client, Some(Obstacle::ClientRejected { .. })) {
+        return Ok(of_client);
+    }
+    if post.sign_off.is_none() {
+        return Ok(Some(Obstacle::NotSignedOff));
+    }
+    if post.merge.is_some() {
+        return Ok(Some(Obstacle::MergeUnread));
+    }
+    let Some(job) = job.filter(|job| is_signed(post, job.hash)) else {
+        return Ok(Some(Obstacle::ChangedAfterSignOff));
+    };
+    if job.begun() && job.granted == Some(job.hash) {
+        return Ok(None);
+    }
+    let team = approval(view, post)?;
+    if !team.lets_go() {
+        return Ok(Some(Obstacle::Team(team)));
+    }
+    Ok(of_client.or((post.held && !job.begun()).then_some(Obstacle::Held)))
+}

@@ -1,0 +1,345 @@
+//! A client's no stays until the client approves a changed version, or a person lifts it.
+
+use domain::approval::{Quorum, Verdict};
+use domain::clearance::{Obstacle, obstacles};
+use domain::document::client_decisions::{ClientDecisions, ClientState};
+use domain::document::client_guests::ClientGuests;
+use domain::document::client_lifts::{ClientLifts, Lift};
+use domain::document::client_policy::ClientPolicy;
+use domain::document::client_rejections::{ClientRejections, Version};
+use domain::document::client_review::{Answer, ClientReview, ShownPost};
+use domain::document::{Body, Write};
+use domain::edit::{EditChange, NewEdit, revision};
+use domain::id::{DocumentId, PersonaId, PostId, SeriesId};
+use domain::mutation::When;
+use domain::people::PersonaText;
+use domain::post::{Draft, Post, Target};
+use domain::release::Release;
+use domain::series::Ahead;
+use domain::team::{Personas, Role};
+use domain::{Context, Key, Mutation, Record, Reject, Step};
+use jiff::SignedDuration;
+use uuid::Uuid;
+
+use super::edits::deliver;
+use crate::office::*;
+
+const CAFE: PersonaId = PersonaId::new(Uuid::from_u128(70));
+const OTHER_POST: PostId = PostId::new(Uuid::from_u128(101));
+const CLEO: u128 = 7;
+const WORDS: &str = "Brunch is £9: https://cafe.example/a";
+const REJECTED: Option<Obstacle> = Some(Obstacle::ClientRejected { client: CAFE });
+
+fn for_cafe(text: &str) -> Draft {
+    Draft { persona: Some(CAFE), ..draft(text) }
+}
+
+fn when(local: &str) -> When {
+    When { local: local.parse().unwrap(), zone: "UTC".to_owned(), fold: Default::default() }
+}
+
+/// With a scheduled post for the café.
+fn agency() -> Office {
+    let mut office = Office::open();
+    add_persona(&mut office, CAFE);
+    office.submit(DAN, "Soon");
+    rewrite(&mut office, for_cafe(WORDS));
+    office
+}
+
+fn add_persona(office: &mut Office, persona: PersonaId) {
+    let accounts = vec![account_id(ACCOUNT), account_id(OTHER_ACCOUNT)];
+    let text = PersonaText { name: persona.to_string(), accounts, ..PersonaText::default() };
+    office.done(ADA, &Mutation::AddPersona { persona, text });
+}
+
+fn rewrite(office: &mut Office, draft: Draft) {
+    office.edit(DAN, draft);
+    office.sign(DAN);
+}
+
+fn add_post(office: &mut Office, text: &str) {
+    office.done(DAN, &Mutation::CreatePost { post: OTHER_POST, draft: for_cafe(text) });
+    let when = when("2026-12-03T09:00:00");
+    office.done(DAN, &Mutation::SchedulePost { post: OTHER_POST, read: 1, seen: None, when, keys: KEYS });
+}
+
+fn post(office: &Office, id: PostId) -> Post {
+    let Some(Some(Record::Post(post))) = office.set.get(Key::Post(id)) else { panic!("no post {id}") };
+    post.clone()
+}
+
+fn stored<B: Body>(office: &Office, id: DocumentId) -> B {
+    match office.set.get(Key::Document(id)) {
+        Some(Some(Record::Document(document))) => document.read().unwrap().text,
+        _ => B::default(),
+    }
+}
+
+fn rejections(office: &Office) -> ClientRejections {
+    stored(office, ClientRejections::id_of(CAFE))
+}
+
+fn obstacle(office: &mut Office, id: PostId) -> Option<Obstacle> {
+    let post = post(office, id);
+    loop {
+        match obstacles(&Context::team(ORGANISATION, person(FAY), office.now), &office.set, &[&post]) {
+            Step::Done(found) => return found.of(id, account_id(ACCOUNT)),
+            Step::Need(keys) => keys.into_iter().for_each(|key| office.set.load(key, None)),
+        }
+    }
+}
+
+fn send(office: &mut Office, posts: &[PostId]) -> DocumentId {
+    office.now += SignedDuration::from_secs(1);
+    let id = DocumentId::of(&office.now.to_string(), Uuid::nil());
+    let shown = posts.iter().map(|id| ShownPost::of(&post(office, *id)).unwrap()).collect();
+    office.done(DAN, &Mutation::WriteDocument(Write::add(id, &ClientReview::new(CAFE, "en", shown))));
+    id
+}
+
+fn answers(office: &mut Office, id: DocumentId, approved: &[bool]) -> Mutation {
+    office.now += SignedDuration::from_secs(1);
+    let old: ClientReview = stored(office, id);
+    let mut new = old.clone();
+    new.answers =
+        (1..).zip(approved).map(|(number, yes)| Answer::new(number, *yes, String::new(), office.now)).collect();
+    Mutation::WriteDocument(Write::edit(id, &new, Some(&old)))
+}
+
+fn answer(office: &mut Office, id: DocumentId, approved: &[bool]) {
+    let answers = answers(office, id, approved);
+    office.done(DAN, &answers);
+}
+
+fn ask(office: &mut Office, id: PostId, approved: bool) -> DocumentId {
+    let review = send(office, &[id]);
+    answer(office, review, &[approved]);
+    review
+}
+
+fn lift(office: &Office, by: u128) -> Mutation {
+    let rejection = rejections(office).rejections.last().unwrap().id;
+    let lift =
+        Lift { rejection, of: Version::of(office.post()), by: person(by), at: office.now, reason: String::new() };
+    let base = ClientLifts::new(CAFE, Vec::new());
+    Mutation::WriteDocument(Write::edit(ClientLifts::id_of(CAFE), &ClientLifts::new(CAFE, vec![lift]), Some(&base)))
+}
+
+fn require(office: &mut Office) {
+    let policy = ClientPolicy::new(CAFE, true, Vec::new());
+    office.done(ADA, &Mutation::WriteDocument(Write::edit(ClientPolicy::id_of(CAFE), &policy, None)));
+}
+
+fn as_0_5(office: &mut Office, mutation: &Mutation) -> Result<(), Reject> {
+    loop {
+        match Release::V0_5.rules()(&Context::team(ORGANISATION, person(DAN), office.now), &office.set, mutation) {
+            Step::Done(writes) => return writes.map(|writes| office.set.overlay(&writes)),
+            Step::Need(keys) => keys.into_iter().for_each(|key| office.set.load(key, None)),
+        }
+    }
+}
+
+#[test]
+fn a_no_outlasts_edits_and_approvals_of_the_same_version() {
+    let mut office = agency();
+    let review = ask(&mut office, POST, false);
+    answer(&mut office, review, &[true]);
+    ask(&mut office, POST, true);
+    assert_eq!(obstacle(&mut office, POST), REJECTED);
+    rewrite(&mut office, for_cafe("Brunch is £19"));
+    assert_eq!((obstacle(&mut office, POST), office.ticket()), (REJECTED, Err(Reject::NotApproved)));
+
+    ask(&mut office, POST, true);
+    assert_eq!(office.ticket(), Ok(()));
+    rewrite(&mut office, for_cafe("Brunch is £19 on Sunday"));
+    assert_eq!(office.ticket(), Ok(()), "the no has ended");
+    rewrite(&mut office, for_cafe("brunch is £9! https://cafe.example/b"));
+    assert_eq!(obstacle(&mut office, POST), REJECTED, "the rejected words are back");
+}
+
+#[test]
+fn an_approval_from_before_the_no_or_another_persona_on_the_account_releases_nothing() {
+    let mut office = agency();
+    ask(&mut office, POST, true);
+    rewrite(&mut office, for_cafe("Brunch is £19"));
+    ask(&mut office, POST, false);
+    rewrite(&mut office, for_cafe(WORDS));
+    assert_eq!(obstacle(&mut office, POST), REJECTED);
+    let other = PersonaId::new(Uuid::from_u128(71));
+    add_persona(&mut office, other);
+    rewrite(&mut office, Draft { persona: Some(other), ..draft(WORDS) });
+    assert_eq!(obstacle(&mut office, POST), REJECTED);
+}
+
+#[test]
+fn the_same_words_in_another_post_are_stopped_unless_the_client_told_the_two_apart() {
+    let mut office = agency();
+    add_post(&mut office, WORDS);
+    let mut apart = office.clone();
+    ask(&mut office, POST, false);
+    rewrite(&mut office, for_cafe("Brunch is £19"));
+    ask(&mut office, POST, true);
+    assert_eq!([POST, OTHER_POST].map(|id| obstacle(&mut office, id)), [None, REJECTED]);
+    let read = post(&office, OTHER_POST).version;
+    office.done(DAN, &Mutation::EditDraft { post: OTHER_POST, read, draft: for_cafe("Brunch: £9 #deal"), since: None });
+    assert_eq!(obstacle(&mut office, OTHER_POST), REJECTED, "an edit doesn't release it either");
+
+    let review = send(&mut apart, &[POST, OTHER_POST]);
+    answer(&mut apart, review, &[false, true]);
+    assert_eq!([POST, OTHER_POST].map(|id| obstacle(&mut apart, id)), [REJECTED, None]);
+}
+
+#[test]
+fn later_occurrences_stay_stopped_until_the_client_approves_their_new_words() {
+    let mut office = agency();
+    ask(&mut office, POST, false);
+    rewrite(&mut office, for_cafe("Brunch is £19"));
+    let series = SeriesId::new(Uuid::from_u128(80));
+    let next = "2026-12-09T09:00:00".parse().unwrap();
+    let start = Mutation::StartSeries {
+        series,
+        post: POST,
+        read: office.post().version,
+        seen: None,
+        rule: "FREQ=WEEKLY".to_owned(),
+        when: when("2026-12-02T09:00:00"),
+        ahead: Ahead { places: vec![next], complete: false },
+        keys: KEYS,
+    };
+    office.done(DAN, &start);
+    assert_eq!(obstacle(&mut office, PostId::of(series, next)), REJECTED);
+    ask(&mut office, POST, true);
+    assert_eq!(obstacle(&mut office, PostId::of(series, next)), None);
+}
+
+#[test]
+fn only_somebody_who_may_sign_off_lifts_a_no_and_only_in_their_own_name() {
+    let mut office = agency();
+    let review = ask(&mut office, POST, false);
+    assert_eq!(office.ask(FAY, &lift(&office, FAY)), Err(Reject::NotPermitted));
+    assert_eq!(office.ask(EVE, &lift(&office, DAN)), Err(Reject::NotPermitted));
+    let id = ClientRejections::id_of(CAFE);
+    for write in
+        [Write::delete::<ClientRejections>(id), Write::edit(id, &ClientRejections::new(CAFE, Vec::new()), None)]
+    {
+        assert_eq!(office.ask(ADA, &Mutation::WriteDocument(write)), Err(Reject::NotPermitted));
+    }
+    office.done(DAN, &lift(&office, DAN));
+    assert_eq!(office.ticket(), Ok(()));
+
+    let mut required = office.clone();
+    require(&mut required);
+    let awaited = Obstacle::ClientAwaited { client: CAFE, state: ClientState::Lifted };
+    assert_eq!(obstacle(&mut required, POST), Some(awaited));
+    answer(&mut office, review, &[false]);
+    assert_eq!(obstacle(&mut office, POST), REJECTED, "the client said no again");
+}
+
+#[test]
+fn a_no_that_was_recorded_by_mistake_can_be_undone() {
+    for before in [&[][..], &[true]] {
+        let mut office = agency();
+        let review = send(&mut office, &[POST]);
+        answer(&mut office, review, before);
+        let mistake = answers(&mut office, review, &[false]);
+        let undo = domain::inverse(&office.set, &mistake).unwrap();
+        office.done(DAN, &mistake);
+        office.done(DAN, &undo);
+        assert_eq!(office.ticket(), Ok(()));
+    }
+}
+
+#[test]
+fn a_fix_on_one_network_leaves_the_other_as_it_was_and_a_late_no_is_marked() {
+    for approved in [true, false] {
+        let mut office = agency();
+        let account = account_id(OTHER_ACCOUNT);
+        let mut both = for_cafe(WORDS);
+        both.targets.push(Target { account, variant: None });
+        rewrite(&mut office, both);
+        let review = send(&mut office, &[POST]);
+        office.now = office.post().schedule.as_ref().unwrap().at;
+        deliver(&mut office, POST).unwrap();
+        require(&mut office);
+        answer(&mut office, review, &[approved]);
+        assert_eq!(rejections(&office).rejections.iter().any(|one| one.late), !approved);
+
+        let edit = NewEdit {
+            post: POST,
+            after: revision(None),
+            accounts: [account].into(),
+            part: 0,
+            text: "Brunch is £19".to_owned(),
+            mentions: Vec::new(),
+            at: office.now,
+            keys: KEYS,
+        };
+        office.done(DAN, &Mutation::EditPublished(EditChange::Write(Box::new(edit))));
+        deliver(&mut office, POST.edit(0)).unwrap();
+        assert_eq!(obstacle(&mut office, POST), if approved { None } else { REJECTED });
+    }
+}
+
+#[test]
+fn a_guest_who_is_named_counts_as_the_client_for_that_content() {
+    let mut office = agency();
+    let name = "Cleo".to_owned();
+    office.admit(&Mutation::AddMember { person: person(CLEO), name, role: Role::Guest, personas: Personas::All });
+    office.done(ADA, &Mutation::AddChain { chain: CHAIN, text: chain(vec![step(1, &[CLEO, BEN], Quorum::Any)]) });
+    require(&mut office);
+    office.approve(CLEO);
+    assert_eq!(office.ticket(), Err(Reject::NotApproved), "she is only a guest so far");
+    let naming = |who| {
+        Mutation::WriteDocument(Write::edit(
+            ClientGuests::id_of(CAFE),
+            &ClientGuests::new(CAFE, vec![person(who)]),
+            None,
+        ))
+    };
+    assert_eq!(office.ask(ADA, &naming(BEN)), Err(Reject::NotPermitted));
+    assert_eq!(office.ask(DAN, &naming(CLEO)), Err(Reject::NotPermitted));
+    office.done(ADA, &naming(CLEO));
+    assert_eq!(office.ticket(), Ok(()));
+
+    rewrite(&mut office, for_cafe("Brunch is £19"));
+    office.approve(BEN);
+    assert_eq!(office.ticket(), Err(Reject::NotApproved), "she approved other words");
+    office.says(CLEO, Verdict::Reject).unwrap();
+    let mut withdrawn = office.clone();
+    withdrawn.done(CLEO, &Mutation::WithdrawReview { post: POST });
+    assert!(rejections(&withdrawn).rejections.is_empty());
+    rewrite(&mut office, for_cafe("Brunch is £12"));
+    assert_eq!(obstacle(&mut office, POST), REJECTED);
+    office.approve(CLEO);
+    assert_eq!(office.ticket(), Ok(()));
+}
+
+#[test]
+fn a_no_from_0_5_counts_now_and_its_log_replays_as_it_did() {
+    let mut office = agency();
+    add_post(&mut office, "BRUNCH is £9");
+    let review = send(&mut office, &[POST]);
+    let no = answers(&mut office, review, &[false]);
+    let mut current = office.clone();
+    current.done(DAN, &no);
+    as_0_5(&mut office, &no).unwrap();
+    assert!(rejections(&office).rejections.is_empty());
+    let known_to_0_5 = |office: &Office| stored::<ClientDecisions>(office, ClientDecisions::id_of(POST, CAFE));
+    assert_eq!(known_to_0_5(&current), known_to_0_5(&office));
+
+    let mut adopted = office.clone();
+    let same: ClientReview = stored(&adopted, review);
+    adopted.done(DAN, &Mutation::WriteDocument(Write::edit(review, &same, Some(&same))));
+    assert_eq!([obstacle(&mut office, OTHER_POST), obstacle(&mut adopted, OTHER_POST)], [None, REJECTED]);
+
+    rewrite(&mut office, for_cafe("Brunch is £19"));
+    office.now = office.post().schedule.as_ref().unwrap().at;
+    let job = domain::id::JobId::of(POST, account_id(ACCOUNT));
+    office.done(DAN, &Mutation::Claim { job });
+    let fence = office.job(job).fence;
+    office.done(DAN, &Mutation::Prepare { job, fence, request: "{}".to_owned() });
+    let ticket = Mutation::BeginSend { job, fence };
+    assert_eq!(office.ask(DAN, &ticket), Err(Reject::NotApproved));
+    assert_eq!(as_0_5(&mut office, &ticket), Ok(()));
+}
