@@ -29,7 +29,7 @@ pub struct Features {
     /// Starts a workspace's publisher, with the two lists above.
     pub start_publishing: Option<fn(&Host, &Shared) -> Jobs>,
     /// Called when the personal workspace or the sample has opened.
-    pub opened: &'static [fn(&Engine)],
+    pub opened: &'static [fn(&Engine) -> BoxFuture<'_, ()>],
     /// Called in this order before the jobs end.
     pub shut_down: &'static [fn(&Host) -> BoxFuture<'_, ()>],
     pub sync: Option<&'static dyn SyncClient>,

@@ -421,7 +421,7 @@ async fn open_with(
     }
     engine.update_owners().await;
     for opened in features.opened {
-        opened(&engine);
+        opened(&engine).await;
     }
     Ok(Arc::new(engine))
 }

@@ -1,19 +1,31 @@
-//! Where posts stand with their clients. The publisher asks before it prepares anything; the rules ask again for the ticket.
+//! Where posts stand with their clients, for showing it. Whether they may go out is a question for [`crate::clearance`].
+
+mod commands;
+mod copies;
+mod rejected;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use contract::{ApiError, Code};
-use domain::document::Registered as _;
-use domain::document::client_decisions::{ClientDecisions, ClientState, Entry};
+use domain::account::Account;
+use domain::clearance::Client;
+pub use domain::clearance::Standing;
+use domain::document::client_decisions::ClientDecisions;
 use domain::document::client_policy::ClientPolicy;
+use domain::document::client_rejections::ClientRejections;
 use domain::document::client_review::ClientReview;
-use domain::id::{AccountId, DocumentId, PersonaId};
+use domain::document::{Document, Registered as _};
+use domain::id::{DocumentId, PersonaId};
 use domain::job::Job;
-use domain::people::Persona;
 use domain::post::Post;
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use engine_core::lines::Accounts;
+
+use crate::clearance::obstacles;
+pub use copies::{add_rejections, pass_on};
+pub(crate) use rejected::take_back_copies;
+pub use rejected::{adopt_old_rejections, rejected_posts, too_late};
 
 /// Team servers enforce a client's approval from this version of mutations.
 const SERVER_VERSION: u16 = 7;
@@ -21,66 +33,75 @@ const SERVER_VERSION: u16 = 7;
 #[derive(Debug)]
 pub struct Clients<'a> {
     accounts: &'a Accounts,
-    policies: BTreeMap<PersonaId, (Persona, ClientPolicy)>,
+    clients: BTreeMap<PersonaId, Client>,
     decisions: BTreeMap<DocumentId, ClientDecisions>,
-}
-
-#[derive(Debug, Clone, Copy)]
-pub struct Standing {
-    pub client: PersonaId,
-    pub state: ClientState,
-    pub entry: Option<Entry>,
-    pub stops: bool,
 }
 
 impl<'a> Clients<'a> {
     /// Loads what is needed to ask about these posts.
     pub async fn load(engine: &Engine, accounts: &'a Accounts, posts: Vec<&Post>) -> Result<Self, ApiError> {
-        let mut clients = Self { accounts, policies: BTreeMap::new(), decisions: BTreeMap::new() };
+        let mut loaded = Self { accounts, clients: BTreeMap::new(), decisions: BTreeMap::new() };
+        let mut personas = BTreeSet::new();
         let mut ids = BTreeSet::new();
         for post in posts {
-            for client in clients.of(post) {
-                ids.extend([ClientPolicy::id_of(client), ClientDecisions::id_of(post.id, client)]);
+            for client in loaded.personas(post, Client::concerned) {
+                personas.insert(client);
+                ids.insert(ClientDecisions::id_of(post.id, client));
             }
         }
-        let mut policies = BTreeMap::new();
-        for document in engine.store.documents_by_id(&Vec::from_iter(ids)).await.map_err(storage)? {
-            clients.decisions.extend(document.read::<ClientDecisions>().map(|found| (found.id, found.text)));
-            policies.extend(document.read::<ClientPolicy>().map(|found| (found.text.persona, found.text)));
+        ids.extend(personas.iter().copied().flat_map(Client::documents));
+        let documents = engine.store.documents_by_id(&Vec::from_iter(ids)).await.map_err(storage)?;
+        if documents.is_empty() {
+            return Ok(loaded);
         }
-        if !policies.is_empty() {
-            for persona in engine.store.personas().await.map_err(storage)? {
-                clients
-                    .policies
-                    .extend(policies.remove(&Some(persona.id)).map(|policy| (persona.id, (persona, policy))));
-            }
+        let decisions = documents.iter().filter_map(Document::read::<ClientDecisions>);
+        loaded.decisions.extend(decisions.map(|found| (found.id, found.text)));
+        let stored = engine.store.personas().await.map_err(storage)?;
+        for id in personas {
+            let persona = stored.iter().find(|persona| persona.id == id);
+            let client = Client::read(id, persona, |id| documents.iter().find(|document| document.id == id));
+            loaded.clients.insert(id, client);
         }
-        Ok(clients)
+        Ok(loaded)
     }
 
-    /// The clients of all of a post's accounts.
+    /// The clients of all of a post's accounts, and those who share one and rejected it.
     pub fn of(&self, post: &Post) -> BTreeSet<PersonaId> {
+        let own = self.personas(post, ClientDecisions::clients);
+        let mut all = self.personas(post, Client::concerned);
+        all.retain(|id| own.contains(id) || !self.standing(post, *id).rejections.is_empty());
+        all
+    }
+
+    /// A draft without accounts has the persona that it names.
+    fn personas(&self, post: &Post, of_account: fn(&Post, &Account) -> BTreeSet<PersonaId>) -> BTreeSet<PersonaId> {
+        if post.draft.targets.is_empty() {
+            return post.draft.persona.into_iter().collect();
+        }
         let accounts = post.draft.targets.iter().filter_map(|target| self.accounts.get(&target.account));
-        accounts.flat_map(|account| ClientDecisions::clients(post, account)).collect()
+        accounts.flat_map(|account| of_account(post, account)).collect()
     }
 
     pub fn standing(&self, post: &Post, client: PersonaId) -> Standing {
-        let decisions = self.decisions.get(&ClientDecisions::id_of(post.id, client));
-        let (state, entry) = decisions.map_or((ClientState::NotSent, None), |decisions| decisions.state(post));
-        let required = self.policies.get(&client).is_some_and(|(persona, policy)| policy.covers(persona, post));
-        Standing { client, state, entry: entry.copied(), stops: state.stops(required) }
+        let unsent = ClientDecisions::default();
+        let decisions = self.decisions.get(&ClientDecisions::id_of(post.id, client)).unwrap_or(&unsent);
+        match self.clients.get(&client) {
+            Some(known) => known.standing(post, decisions),
+            None => Client::read(client, None, |_| None).standing(post, decisions),
+        }
     }
 
-    /// Why a client keeps the post from going to this account.
-    pub fn obstacle(&self, post: &Post, account: AccountId) -> Option<ClientState> {
-        let clients = ClientDecisions::clients(post, self.accounts.get(&account)?).into_iter();
-        clients.map(|client| self.standing(post, client)).find(|one| one.stops).map(|one| one.state)
+    /// Where the post stands with each client who rejected it.
+    pub fn rejecting(&self, post: &Post) -> Vec<Standing> {
+        let standings = self.of(post).into_iter().map(|client| self.standing(post, client));
+        standings.filter(|standing| !standing.rejections.is_empty()).collect()
     }
 }
 
-/// Without a policy or a decision, no client stops any post.
-pub(crate) async fn may_stop_any(engine: &Engine) -> Result<bool, ApiError> {
-    engine.store.has_documents(&[ClientPolicy::TYPE.wire(), ClientDecisions::TYPE.wire()]).await.map_err(storage)
+/// Without a policy, a decision or a rejection, no client stops any post.
+pub async fn may_stop_any(engine: &Engine) -> Result<bool, ApiError> {
+    let types = [ClientPolicy::TYPE.wire(), ClientDecisions::TYPE.wire(), ClientRejections::TYPE.wire()];
+    engine.store.has_documents(&types).await.map_err(storage)
 }
 
 /// Whether a client keeps this delivery from starting.
@@ -89,20 +110,15 @@ pub async fn stops(engine: &Engine, job: &Job) -> bool {
     if job.begun() || matches!(may_stop_any(engine).await, Ok(false)) {
         return false;
     }
-    let (Ok(post), Ok(account)) = (engine.post(job.post).await, engine.account(job.account).await) else {
-        return false;
-    };
-    let accounts = Accounts::from([(account.id, account)]);
-    let clients = Clients::load(engine, &accounts, vec![&post]).await;
-    !clients.is_ok_and(|clients| clients.obstacle(&post, job.account).is_none())
+    let Ok(post) = engine.post(job.post).await else { return false };
+    !obstacles(engine, &[&post]).await.is_ok_and(|found| found.of_client(post.id, job.account).is_none())
 }
 
 /// Whether a client keeps this post from any of its accounts.
 #[boxed::boxed]
 pub async fn stops_post(engine: &Engine, post: &Post) -> Result<bool, ApiError> {
-    let accounts = engine.accounts().await?;
-    let clients = Clients::load(engine, &accounts, vec![post]).await?;
-    Ok(post.draft.targets.iter().any(|target| clients.obstacle(post, target.account).is_some()))
+    let found = obstacles(engine, &[post]).await?;
+    Ok(post.draft.targets.iter().any(|target| found.of_client(post.id, target.account).is_some()))
 }
 
 /// Whether the workspace has ever sent a review or required an approval.

@@ -1,6 +1,7 @@
 //! Delivery: takes each due post through claim, ticket and request, at most once. Edits, reposts and recurring posts use the
 //! same steps. It reaches a team's server only through `engine_core::teams::SyncClient`.
 
+pub mod clearance;
 pub mod clients;
 pub mod edits;
 pub mod idle;

@@ -51,6 +51,7 @@ impl SharedTurn {
                 // whoever published until now may have been told to pause a moment ago
                 Some(turn) => match engine.follow_pause(Origin::Shell).await {
                     Ok(()) => {
+                        crate::clients::adopt_old_rejections(engine).await;
                         engine.set_elsewhere(false);
                         return turn;
                     }

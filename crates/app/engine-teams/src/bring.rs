@@ -24,6 +24,8 @@ use engine_core::teams::Team;
 use engine_media::images;
 use engine_media::library::notes::described_only_by;
 
+mod clients;
+
 /// How often one post can be brought into one organisation, each time after it was deleted there.
 const ROUNDS_MAX: u32 = 100;
 
@@ -178,6 +180,7 @@ impl<'a> Going<'a> {
         if is_there {
             brought.already = brought.already.saturating_add(1);
         } else {
+            Box::pin(self.carry_client_stops(&post, there, &draft)).await?;
             for media in draft.images() {
                 if self.carry(media, draft.persona).await? {
                     brought.media = brought.media.saturating_add(1);

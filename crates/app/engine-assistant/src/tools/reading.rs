@@ -7,17 +7,28 @@ use contract::audiences::ListAudiences;
 use contract::calendar::{Calendar, GetCalendar};
 use contract::ideas::{GetIdeas, IdeaBoard};
 use contract::insights::{BestTimes, GetBestTimes};
-use contract::posts::{Filter, FindPosts, GetPost};
+use contract::posts::{Filter, FindPosts, GetPost, PostLine};
 use contract::trends::{ListTrends, Trends};
 use contract::{ApiError, Code};
 use domain::Reject;
+use domain::clearance::{Obstacle, Obstacles};
 use domain::id::{AccountId, PostId};
 use domain::post::Post;
 use engine_core::dispatch::read as read_request;
+use engine_core::errors::storage;
+use engine_delivery::clearance::obstacles;
 use jiff::civil::Date;
 use serde_json::{Value, json};
 
 use super::Tools;
+
+/// Adds `stopped_by` to a post that won't go out as it is. Its status alone would say "scheduled" although its client rejected it.
+fn with_obstacle(mut described: Value, found: &Obstacles, post: PostId) -> Value {
+    if let (Some(fields), Some(reason)) = (described.as_object_mut(), found.of_post(post).and_then(Obstacle::wire)) {
+        fields.insert("stopped_by".to_owned(), json!(reason));
+    }
+    described
+}
 
 impl Tools<'_> {
     pub(crate) async fn read(&self, tool: Tool, mut arguments: Value) -> Result<Value, ApiError> {
@@ -31,9 +42,12 @@ impl Tools<'_> {
                     self.call.run(FindPosts { text: parse::<Search>(arguments)?.text, limit: FOUND_MAX }).await?;
                 let lines =
                     hits.into_iter().map(|hit| hit.line).filter(|line| self.shows(line.persona, &line.accounts));
-                json!({ "posts": lines.collect::<Vec<_>>() })
+                json!({ "posts": self.with_obstacles(&lines.collect::<Vec<_>>()).await? })
             }
-            Tool::GetPost => describe_post(&self.post(read_request::<GetPost>(arguments)?.post).await?),
+            Tool::GetPost => {
+                let post = self.post(read_request::<GetPost>(arguments)?.post).await?;
+                with_obstacle(describe_post(&post), &obstacles(&self.call.engine, &[&post]).await?, post.id)
+            }
             Tool::ListIdeas => json!(self.ideas().await?),
             Tool::ListTrends => json!(self.trends(read_request(arguments)?).await?),
             Tool::GetInsights => json!(self.insights(read_request(arguments)?).await?),
@@ -92,10 +106,20 @@ impl Tools<'_> {
         let engine = &self.call.engine;
         let (from, to) = days.range(engine.time_zone().to_datetime(engine.now()).date());
         let calendar = self.calendar(from, to).await?;
-        let days = calendar.days.iter().filter(|day| !day.lines.is_empty() || !day.free.is_empty());
-        let days: Vec<Value> =
-            days.map(|day| json!({ "day": day.day, "posts": day.lines, "free_slots": day.free })).collect();
+        let mut days = Vec::new();
+        for day in calendar.days.iter().filter(|day| !day.lines.is_empty() || !day.free.is_empty()) {
+            let posts = self.with_obstacles(&day.lines).await?;
+            days.push(json!({ "day": day.day, "posts": posts, "free_slots": day.free }));
+        }
         Ok(json!({ "zone": calendar.zone, "from": from, "to": to, "days": days, "notes": calendar.entries }))
+    }
+
+    async fn with_obstacles(&self, lines: &[PostLine]) -> Result<Vec<Value>, ApiError> {
+        let engine = &self.call.engine;
+        let ids: Vec<PostId> = lines.iter().map(|line| line.post).collect();
+        let posts = engine.store.posts(&ids).await.map_err(storage)?;
+        let found = obstacles(engine, &Vec::from_iter(posts.values())).await?;
+        Ok(lines.iter().map(|line| with_obstacle(json!(line), &found, line.post)).collect())
     }
 
     pub(crate) async fn trends(&self, mut request: ListTrends) -> Result<Trends, ApiError> {

@@ -6,6 +6,7 @@ use std::time::Duration;
 use contract::overdue::Cause;
 use contract::upcoming::BlockedBy;
 use contract::{ApiError, Origin, Tag};
+use domain::clearance::Obstacle as Stop;
 use domain::document::client_decisions::ClientState;
 use domain::id::{AccountId, PostId};
 use domain::job::plus;
@@ -19,7 +20,8 @@ use store::{Order, PostFilter};
 
 use super::BATCH;
 use super::overdue::Situation;
-use crate::clients::{Clients, may_stop_any};
+use crate::clearance::obstacles;
+use crate::clients::{may_stop_any, take_back_copies};
 
 const CHECK_EVERY: Duration = Duration::from_secs(5);
 /// The first warning comes this long before the post's time. A missing approval is no problem until then.
@@ -97,14 +99,14 @@ async fn stopped_by_clients(engine: &Engine, until: Timestamp) -> Result<BTreeMa
     }
     let ids: Vec<PostId> = jobs.iter().map(|job| job.post).collect();
     let (posts, accounts) = (engine.store.posts(&ids).await.map_err(storage)?, engine.accounts().await?);
-    let clients = Clients::load(engine, &accounts, posts.values().collect()).await?;
+    let found = obstacles(engine, &Vec::from_iter(posts.values())).await?;
     let t = engine.texts().client_review;
     let stopped = jobs.iter().filter_map(|job| {
         let post = posts.get(&job.post)?;
-        let sentence = match clients.obstacle(post, job.account)? {
+        let sentence = match found.of_client(post.id, job.account)? {
             _ if !accounts.get(&job.account)?.owners.shows_for(post.draft.persona) => t.blocked_persona(),
-            ClientState::Waiting => t.blocked_waiting(),
-            ClientState::ChangesRequested => t.blocked_changes(),
+            Stop::ClientAwaited { state: ClientState::Waiting, .. } => t.blocked_waiting(),
+            Stop::ClientRejected { .. } => t.blocked_changes(),
             _ => t.blocked_unsent(),
         };
         Some((job.post, Some((BlockedBy::Approval, Some(sentence.to_owned())))))
@@ -160,7 +162,7 @@ pub async fn watch(engine: Shared) {
     let mut warned = Warned::new();
     loop {
         engine.ports.clock.sleep(CHECK_EVERY).await;
-        if let Err(error) = warn(&engine, &mut warned).await {
+        if let Err(error) = take_back_copies(&engine).await.and(warn(&engine, &mut warned).await) {
             tracing::warn!(error.code = ?error.code, "blocked posts could not be checked");
         }
     }

@@ -200,10 +200,13 @@ async fn write_batch(
     transfer.wanted()?;
     let engine = &call.engine;
     let mut posts = Vec::new();
+    let mut rejected = Vec::new();
     for planned in batch {
         let post = planned.id.map_or_else(|| engine.fresh_id().map(PostId::new), Ok)?;
+        rejected.extend(planned.rejected.map(|rejection| (post, planned.draft.clone(), rejection)));
         posts.push(ImportedPost { post, draft: planned.draft, when: planned.row.when });
     }
+    super::clients::keep_rejections(engine, rejected).await?;
     let (keys, note) = (engine.fresh_keys(posts.len())?, Note { undoes: before, ..Note::default() });
     Ok(engine.mutate_noting(Mutation::ImportPosts { posts, keys }, note).await?.undo())
 }

@@ -12,6 +12,7 @@ use domain::people::Persona;
 use domain::post::{Draft, Post, PostStatus, Target};
 use serde::Deserialize;
 
+use super::clients::{ExportedClients, Rejected};
 use super::files::{Files, Source};
 use super::{Carried, Known, Plan, Planned, comes_as_draft, one_of, shortened};
 
@@ -49,7 +50,9 @@ pub(super) fn read(text: &str, known: Known<'_>) -> Result<Plan, ApiError> {
         return Err(BadInput::ManyPosts.into());
     }
     let (mut files, mut rows) = (Files::new(), Vec::new());
+    let clients = ExportedClients::read(&accounts, &personas, &document.documents);
     for post in posts {
+        let stopping = clients.stopping(&post);
         let mut plan = post.draft.repost_plan();
         if let Some(plan) = &mut plan {
             plan.accounts.retain(|account| still_reposts(&post, *account, &others));
@@ -80,9 +83,12 @@ pub(super) fn read(text: &str, known: Known<'_>) -> Result<Plan, ApiError> {
                 None
             }
         };
-        let schedule = schedule.filter(|_| !held && !comes_as_draft(status));
+        let schedule = schedule.filter(|_| !held && !comes_as_draft(status) && stopping.is_empty());
         let when = schedule.map(|schedule| When { local: schedule.local, zone: schedule.zone, fold: schedule.fold });
-        rows.push(Planned::new(0, Draft { targets, persona, ..draft }, when, problems, known.now));
+        let rejection = stopping.into_iter().flat_map(|standing| standing.rejections).max_by_key(|one| one.at);
+        let rejected = rejection.map(|rejection| Rejected { at: rejection.at, comment: rejection.comment });
+        let row = Planned::new(0, Draft { targets, persona, ..draft }, when, problems, known.now);
+        rows.push(Planned { rejected, ..row });
     }
     let here = |id| persona_here(Some(id), &personas, known.personas).ok().flatten();
     let carried = Carried::read(&media, &document.documents, here);

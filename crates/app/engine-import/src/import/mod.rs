@@ -2,6 +2,7 @@
 
 mod accounts;
 mod carried;
+mod clients;
 mod columns;
 mod commands;
 mod dates;

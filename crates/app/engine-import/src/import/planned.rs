@@ -14,6 +14,7 @@ use domain::text::bluesky::{Feature, facets};
 use domain::text::{ImageFacts, Rule};
 use jiff::Timestamp;
 
+use super::clients::Rejected;
 use super::files::{Came, Files, unseen};
 use super::shortened;
 
@@ -29,6 +30,7 @@ pub(crate) struct Planned {
     pub at: Option<Timestamp>,
     /// `None` gets a new one.
     pub id: Option<PostId>,
+    pub rejected: Option<Rejected>,
 }
 
 /// Bytes around a post in the change that brings all of them in: the names of its fields, and its id.
@@ -90,7 +92,7 @@ impl Planned {
         }
         let title = shortened(&draft.shown_title());
         let text = draft.base.parts.iter().take(1).flat_map(|part| part.text.chars()).take(TEXT_SHOWN).collect();
-        Self { row: ImportRow { line, title, text, accounts, when, problems }, draft, at, id: None }
+        Self { row: ImportRow { line, title, text, accounts, when, problems }, draft, at, id: None, rejected: None }
     }
 
     /// Its size in a change.

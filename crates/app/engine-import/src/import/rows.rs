@@ -8,12 +8,13 @@ use domain::media::tidy_tags;
 use domain::mutation::When;
 use domain::people::Persona;
 use domain::post::{Content, Draft, Part, Target};
-use engine_planning::export::original;
+use engine_planning::export::{REJECTED_HEADING, original};
 use jiff::tz::TimeZone;
 use tabular::Row;
 use tabular::dates::NoDate;
 use tabular::text::{boolean, is_formula_error, key};
 
+use super::clients::Rejected;
 use super::names::{self, Name, Role, Status};
 use super::table::Table;
 use super::{Files, Known, Planned, accounts, dates, files, one_of, shortened};
@@ -26,6 +27,8 @@ pub(super) struct Reader<'a> {
     text: Option<u32>,
     zone: Option<TimeZone>,
     status: Vec<(u32, Option<Role>)>,
+    /// The column in which Sendoff's export marks what a client rejected.
+    rejected: Option<u32>,
     pub files: Files,
     pub tally: Tally,
     /// The question about the first date that has two readings.
@@ -66,6 +69,7 @@ impl<'a> Reader<'a> {
             text: columns.text.or(candidate),
             zone: [columns.time, columns.date].into_iter().find_map(|at| dates::zone_of_heading(table.heading(at))),
             status: status.map(|at| (*at, Name::of(table.heading(Some(*at))).role)).collect(),
+            rejected: (0..).take(tabular::COLUMNS_MAX).find(|at| table.heading(Some(*at)) == REJECTED_HEADING),
             files: Files::new(),
             tally: Tally::default(),
             ambiguous: None,
@@ -114,7 +118,9 @@ impl<'a> Reader<'a> {
         if unanswered {
             problems.insert(0, RowProblem::Unanswered);
         }
-        Some(Planned::new(row.line, draft, when, problems, known.now))
+        let is_rejected = !value(row, self.rejected).is_empty();
+        let rejected = is_rejected.then(|| Rejected { at: known.now, comment: String::new() });
+        Some(Planned { rejected, ..Planned::new(row.line, draft, when.filter(|_| !is_rejected), problems, known.now) })
     }
 
     /// Signs that the cells are not what their author wrote.

@@ -192,7 +192,7 @@ pub(super) async fn alarms(
     deliveries.sort_by_key(|one| (one.job.due_at, one.job.id));
     let phone_since = if deliveries.is_empty() { None } else { super::phone::since(engine.keeper()).await? };
     for one in &deliveries {
-        let Delivery { job, post, cause } = one;
+        let Delivery { job, post, cause, .. } = one;
         let Some(account) = situation.accounts.get(&job.account) else { continue };
         let is_here = situation.is_here(account.id) && !post.is_manual_for(account);
         let Some(kind) = kind_of(one, is_here, stands_in, now) else { continue };

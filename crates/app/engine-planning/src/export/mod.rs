@@ -41,7 +41,7 @@ use serde_json::json;
 use store::{Order, PostFilter};
 
 use self::folder::Folder;
-pub use self::table::{original, rows as csv_rows};
+pub use self::table::{REJECTED_HEADING, original, rows as csv_rows};
 
 const PAGE: u32 = 500;
 
@@ -265,6 +265,7 @@ pub(crate) async fn posts(
         let (used, media) = (gathered.shown(), engine.store.all_media().await.map_err(storage)?);
         gathered.media = by_id(media.into_iter().filter(|media| used.contains(&media.id)));
     }
+    let stopped = if format == ExportFormat::Table { Some(table::stopped(engine, &gathered).await?) } else { None };
     gathered.keep_only_client(filter);
     let now = engine.now();
     let zone = engine.zone();
@@ -274,7 +275,7 @@ pub(crate) async fn posts(
     let written = blocking(move || {
         let (images, missing) = folder.take_files(&from, gathered.media.values(), &transfer)?;
         let (name, bytes) = match format {
-            ExportFormat::Table => ("posts.csv", table::write(&gathered, &zone, &tz)?),
+            ExportFormat::Table => ("posts.csv", table::write(&gathered, &stopped.unwrap_or_default(), &zone, &tz)?),
             ExportFormat::Document => ("posts.json", gathered.document(now)?),
             ExportFormat::Calendar => ("schedule.ics", calendar::write(&gathered, now)),
         };

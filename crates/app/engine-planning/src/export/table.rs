@@ -1,9 +1,13 @@
 //! Posts as a table for spreadsheets.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 use contract::ApiError;
-use domain::post::{Content, Image, Part, Post};
+use domain::clearance::Obstacle;
+use domain::id::PostId;
+use domain::post::{Content, Image, Part, Post, PostStatus};
+use engine_core::engine::Engine;
 use engine_core::errors::internal;
 use jiff::tz::TimeZone;
 
@@ -11,9 +15,31 @@ use super::{Gathered, file_name};
 
 /// Between the descriptions of several images: they may have lines.
 const ALTS: &str = " || ";
+/// The last column of a table in which a client rejected a post.
+pub const REJECTED_HEADING: &str = "Rejected by client";
+
+/// What each post that a client stops has as its state, so that no program imports it as scheduled.
+pub(super) type Stopped = BTreeMap<PostId, PostStatus>;
+
+pub(super) async fn stopped(engine: &Engine, gathered: &Gathered) -> Result<Stopped, ApiError> {
+    if !engine_delivery::clients::may_stop_any(engine).await? {
+        return Ok(Stopped::new());
+    }
+    let posts = Vec::from_iter(gathered.posts.iter().filter(|post| post.status != PostStatus::Published));
+    let found = engine_delivery::clearance::obstacles(engine, &posts).await?;
+    let state = |post: &&Post| {
+        let is_awaited = post.draft.targets.iter().any(|target| found.of_client(post.id, target.account).is_some());
+        match found.of_post(post.id) {
+            Some(Obstacle::ClientRejected { .. }) => Some((post.id, PostStatus::ChangesRequested)),
+            _ if is_awaited && post.status != PostStatus::Draft => Some((post.id, PostStatus::InReview)),
+            _ => None,
+        }
+    };
+    Ok(posts.iter().filter_map(state).collect())
+}
 
 /// One row for each post. A thread has columns of its own for each further part, so that it comes back as it was.
-pub(super) fn write(gathered: &Gathered, zone: &str, tz: &TimeZone) -> Result<Vec<u8>, ApiError> {
+pub(super) fn write(gathered: &Gathered, stopped: &Stopped, zone: &str, tz: &TimeZone) -> Result<Vec<u8>, ApiError> {
     let date = format!("Date ({zone})");
     let names = [
         "Title",
@@ -33,7 +59,15 @@ pub(super) fn write(gathered: &Gathered, zone: &str, tz: &TimeZone) -> Result<Ve
     let most = gathered.posts.iter().map(|post| post.draft.base.parts.len()).max().unwrap_or(0);
     let of_part = |part: usize| ["Text", "Images", "Alt texts"].map(|name| format!("{name} {part}"));
     let names = names.into_iter().map(ToOwned::to_owned).chain((2..=most).flat_map(of_part));
-    rows(names, gathered.posts.iter().map(|post| row(gathered, post, tz, most)))
+    let has_rejected = stopped.values().any(|state| *state == PostStatus::ChangesRequested);
+    let cells = |post: &Post| {
+        let state = stopped.get(&post.id).copied();
+        let rejected = if state == Some(PostStatus::ChangesRequested) { "yes" } else { "" };
+        let mut cells = row(gathered, post, state.unwrap_or(post.status), tz, most);
+        cells.extend(has_rejected.then(|| rejected.to_owned()));
+        cells
+    };
+    rows(names.chain(has_rejected.then(|| REJECTED_HEADING.to_owned())), gathered.posts.iter().map(cells))
 }
 
 /// The table, and a mark in front that tells spreadsheets that it is UTF-8.
@@ -68,7 +102,7 @@ fn written(
     writer.into_inner().map_err(|error| internal(&error))
 }
 
-fn row(gathered: &Gathered, post: &Post, tz: &TimeZone, parts: usize) -> Vec<String> {
+fn row(gathered: &Gathered, post: &Post, state: PostStatus, tz: &TimeZone, parts: usize) -> Vec<String> {
     let local = post.schedule.as_ref().map(|schedule| tz.to_datetime(schedule.at));
     let base = &post.draft.base;
     let accounts = post.draft.targets.iter().filter_map(|target| gathered.accounts.get(&target.account));
@@ -79,7 +113,7 @@ fn row(gathered: &Gathered, post: &Post, tz: &TimeZone, parts: usize) -> Vec<Str
         text,
         local.map(|local| local.strftime("%Y-%m-%d").to_string()).unwrap_or_default(),
         local.map(|local| local.strftime("%H:%M").to_string()).unwrap_or_default(),
-        post.status.wire().to_owned(),
+        state.wire().to_owned(),
         gathered.persona(post).to_owned(),
         accounts.map(domain::account::Account::full_handle).collect::<Vec<_>>().join(", "),
         post.draft.labels.iter().map(String::as_str).collect::<Vec<_>>().join(", "),

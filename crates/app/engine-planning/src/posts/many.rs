@@ -82,6 +82,7 @@ async fn duplicate_posts(call: &Call, command: DuplicatePosts) -> Result<PostsCh
     let posts = distinct(command.posts)?;
     let known = call.engine.store.posts(&posts).await.map_err(storage)?;
     let (mut copies, mut left) = (Vec::new(), Vec::new());
+    let mut originals = Vec::new();
     for post in posts {
         let id = PostId::new(call.engine.fresh_id()?);
         let original = known.get(&post).filter(|post| !post.deleted).ok_or(Reject::NotFound);
@@ -93,7 +94,10 @@ async fn duplicate_posts(call: &Call, command: DuplicatePosts) -> Result<PostsCh
             refused => refused,
         };
         match checked {
-            Ok(copy) => copies.push(copy),
+            Ok(copy) => {
+                originals.extend(known.get(&post).map(|original| (original, id)));
+                copies.push(copy);
+            }
             Err(why) => skip(call, &mut left, post, why).await,
         }
     }
@@ -104,6 +108,7 @@ async fn duplicate_posts(call: &Call, command: DuplicatePosts) -> Result<PostsCh
             .map_or_else(|| Reject::Empty { field: Field::Posts }.into(), |one| one.why));
     }
     let before = copies.iter().map(|copy| (copy.post, PostStatus::Draft)).collect();
+    engine_delivery::clients::pass_on(&call.engine, &originals).await?;
     let keys = call.engine.fresh_keys(copies.len())?;
     let done = call.engine.mutate(Mutation::ImportPosts { posts: copies, keys }).await?;
     let mut answer = PostsChanged { left, undo: done.undo(), ..summary(&done.writes, &before) };

@@ -7,6 +7,7 @@ use contract::ApiError;
 use contract::overdue::Cause;
 use contract::program::Language;
 use domain::account::{Account, Health};
+use domain::clearance::Obstacle;
 use domain::id::{AccountId, PostId};
 use domain::job::{Job, JobState, Reason};
 use domain::post::Post;
@@ -98,15 +99,17 @@ impl Situation {
         let posts = engine.store.posts(&ids).await.map_err(storage)?;
         let files = posts.values().flat_map(|post| post.draft.images()).collect();
         let board = if jobs.iter().any(|job| job.state.is_open()) { engine.board_for(&files).await? } else { None };
-        let clients = crate::clients::Clients::load(engine, &self.accounts, posts.values().collect()).await?;
+        let obstacles = crate::clearance::obstacles(engine, &Vec::from_iter(posts.values())).await?;
         let any_missed = jobs.iter().any(|job| job.state == JobState::Missed);
         let paused = if any_missed { pauses::missed(engine).await? } else { BTreeMap::new() };
         let mut deliveries = Vec::new();
         for job in jobs {
             let Some((post, account)) = posts.get(&job.post).zip(self.accounts.get(&job.account)) else { continue };
+            let by_client = obstacles.of_client(post.id, job.account);
             let cause = match job.state {
                 JobState::Published | JobState::Cancelled | JobState::Skipped => continue,
                 JobState::Held => Cause::Held,
+                JobState::Handed | JobState::Missed if by_client.is_some() => Cause::AwaitingApproval,
                 JobState::Handed => Cause::Manual,
                 JobState::Unsure => Cause::Unconfirmed,
                 JobState::Refused => self.of_reason(&job, account).unwrap_or(Cause::Rejected),
@@ -119,10 +122,10 @@ impl Situation {
                 _ if !job.begun() && board.as_ref().is_some_and(|board| !board.lets_go(post, &self.accounts)) => {
                     Cause::AwaitingApproval
                 }
-                _ if !job.begun() && clients.obstacle(post, job.account).is_some() => Cause::AwaitingApproval,
+                _ if by_client.is_some() => Cause::AwaitingApproval,
                 _ => self.of_waiting(engine, &job, post, account).await,
             };
-            deliveries.push(Delivery { job, post: post.clone(), cause });
+            deliveries.push(Delivery { job, post: post.clone(), cause, by_client });
         }
         Ok(deliveries)
     }
@@ -210,6 +213,12 @@ impl Situation {
     /// The cause with its details, which may quote the network.
     pub fn sentence(&self, engine: &Engine, one: &Delivery, account: &Account) -> String {
         let (t, job) = (engine.texts(), &one.job);
+        // the usual advice is to publish or post it now
+        match one.by_client.filter(|_| matches!(job.state, JobState::Missed | JobState::Handed)) {
+            Some(Obstacle::ClientRejected { .. }) => return t.client_review.stopped_rejected(account.network.name()),
+            Some(_) => return t.client_review.stopped_awaited(account.network.name()),
+            None => {}
+        }
         let sentence = match (one.cause, &job.reason, self.refusal(engine, account.id)) {
             (Cause::AccountRefused, _, Some(refusal)) if !job.begun() => refusal,
             (Cause::Paused | Cause::Clock, ..) if job.state == JobState::Missed => t

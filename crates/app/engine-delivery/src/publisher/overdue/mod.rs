@@ -46,6 +46,8 @@ pub struct Delivery {
     pub job: Job,
     pub post: Post,
     pub cause: Cause,
+    /// How a client keeps it back.
+    pub by_client: Option<domain::clearance::Obstacle>,
 }
 
 impl Delivery {

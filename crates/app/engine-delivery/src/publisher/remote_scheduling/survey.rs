@@ -16,7 +16,7 @@ use engine_core::lines::Accounts;
 use engine_core::network::bucket;
 use engine_core::teams::assigned;
 
-use crate::clients::Clients;
+use crate::clearance::obstacles;
 use crate::publisher::{deliver, files};
 
 /// How long after its time a scheduler may take to publish a post before the user is warned.
@@ -123,11 +123,11 @@ impl<'a> Survey<'a> {
             let posts = self.engine.store.posts(&ids).await.map_err(storage)?;
             let files = posts.values().flat_map(|post| post.draft.images()).collect();
             let board = self.engine.board_for(&files).await?;
-            let clients = Clients::load(self.engine, &self.accounts, posts.values().collect()).await?;
+            let found = obstacles(self.engine, &Vec::from_iter(posts.values())).await?;
             deliveries.extend(jobs.iter().filter_map(|job| {
                 let (post, account) = (posts.get(&job.post)?.clone(), self.accounts.get(&job.account)?.clone());
                 let approved = board.as_ref().is_none_or(|board| board.lets_go(&post, &self.accounts))
-                    && clients.obstacle(&post, job.account).is_none();
+                    && found.of_client(post.id, job.account).is_none();
                 Some(Delivery { job: job.clone(), post, account, approved })
             }));
         }
