@@ -10,3 +10,14 @@ no-url = Dieser Computer kennt die URL des Kalenders nicht. Geben Sie sie ein, u
 vault-locked = Entsperren Sie den Tresor, um diesen Kalender abzurufen.
 moved = „{ $title }“ wurde von { $from } auf { $to } verschoben.
 cancelled = „{ $title }“ am { $from } wurde abgesagt oder entfernt.
+renamed = „{ $from }“ heißt jetzt „{ $to }“.
+added = „{ $title }“ am { $when } ist neu.
+edited = Die Angaben zu „{ $title }“ haben sich geändert.
+unread = Das Datum von „{ $title }“ ist nicht lesbar.
+converted = „{ $title }“ hat eine andere Zeitzone. Die Zeiten wurden in { $zone } umgerechnet.
+new-zone = Die Zeiten gelten jetzt für { $to } statt { $from }.
+private =
+    { $count ->
+        [one] { $count } privater Termin wurde ausgelassen.
+       *[other] { $count } private Termine wurden ausgelassen.
+    }

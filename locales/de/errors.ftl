@@ -73,7 +73,7 @@ code-program-missing = Sendoff kodiert Videos mit ffmpeg neu, das auf diesem Com
 
 file-empty = Diese Datei ist leer. Fügen Sie ein Bild oder ein Video hinzu.
 file-many-bytes = Diese Datei ist größer als 30 MB. Verkleinern Sie sie und fügen Sie sie erneut hinzu.
-file-many-pixels = Dieses Bild hat mehr als 50 Millionen Pixel. Verkleinern Sie es und fügen Sie es erneut hinzu.
+file-many-pixels = Dieses Bild hat mehr als 65 Millionen Pixel. Verkleinern Sie es und fügen Sie es erneut hinzu.
 file-too-large = Dieses Bild ist zu groß, um es sicher zu öffnen. Verkleinern Sie es und fügen Sie es erneut hinzu.
 file-damaged = Dieses Bild ist beschädigt oder unvollständig. Speichern Sie es in einem anderen Programm neu und fügen Sie es erneut hinzu.
 file-heic = Für HEIC-Fotos braucht Sendoff ffmpeg. Installieren Sie es (Linux: das Paket ffmpeg; macOS: brew install ffmpeg; Windows: winget install ffmpeg) oder fügen Sie das Foto als JPEG hinzu.

@@ -59,3 +59,6 @@ syncing =
        *[other] { $count } Fotos sind unvollständig oder nur in der Cloud. Sie werden nach dem Herunterladen hinzugefügt.
     }
 folder-problem = Einige Fotos im überwachten Ordner konnten nicht hinzugefügt werden.
+original = Unbearbeitet
+aside-names = Aussortiert: { $names }
+skipped-names = Übersprungen, weil Sendoff sie nicht als Fotos liest: { $names }

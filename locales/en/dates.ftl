@@ -65,3 +65,11 @@ cancelled-on = Not on { $day }
 # $when (String)
 moved-from = Moved from { $when }
 from-calendar = To change this event, edit it in the calendar that it came from.
+# $title (String)
+renamed-from = Was “{ $title }”
+# $name (String)
+import-updated = Updated { $name }
+no-changes = No upcoming event changed.
+choose-zone = Choose a time zone
+zone = Time zone
+own-zone = Use the calendar’s time zone

@@ -14,3 +14,21 @@ vault-locked = Unlock the vault to check this calendar.
 moved = “{ $title }” moved from { $from } to { $to }.
 # $title (String), $from (String)
 cancelled = “{ $title }” on { $from } was cancelled or removed.
+# $from (String), $to (String)
+renamed = “{ $from }” is now called “{ $to }”.
+# $title (String), $when (String)
+added = “{ $title }” on { $when } is new.
+# $title (String)
+edited = The details of “{ $title }” changed.
+# $title (String)
+unread = The dates of “{ $title }” couldn’t be read.
+# $title (String), $zone (String)
+converted = “{ $title }” is in another time zone. Its times were converted to { $zone }.
+# $from (String), $to (String)
+new-zone = Times are now in { $to } instead of { $from }.
+# $count (Number)
+private =
+    { $count ->
+        [one] { $count } private event was left out.
+       *[other] { $count } private events were left out.
+    }

@@ -80,7 +80,7 @@ code-program-missing = Sendoff re-encodes videos with ffmpeg, which isn’t on t
 
 file-empty = This file is empty. Add an image or a video.
 file-many-bytes = This file is larger than 30 MB. Make it smaller and add it again.
-file-many-pixels = This image has more than 50 million pixels. Make it smaller and add it again.
+file-many-pixels = This image has more than 65 million pixels. Make it smaller and add it again.
 file-too-large = This image is too large to open safely. Make it smaller and add it again.
 file-damaged = This image is damaged or incomplete. Open it in another program, save it again and add it again.
 file-heic = To open HEIC photos, Sendoff needs ffmpeg. Install it (Linux: the package ffmpeg; macOS: brew install ffmpeg; Windows: winget install ffmpeg), or add the photo as a JPEG.

@@ -68,3 +68,8 @@ syncing =
        *[other] { $count } photos are incomplete or only in the cloud. They’re added once they have downloaded.
     }
 folder-problem = Some photos in your watched folder couldn’t be added.
+original = Unedited
+# $names (String)
+aside-names = Set aside: { $names }
+# $names (String)
+skipped-names = Skipped, because they aren’t photos that Sendoff reads: { $names }

@@ -10,3 +10,14 @@ no-url = Este equipo no tiene la URL del calendario. Introdúcela para consultar
 vault-locked = Desbloquea la bóveda para consultar este calendario.
 moved = «{ $title }» pasó del { $from } al { $to }.
 cancelled = «{ $title }» del { $from } se canceló o se eliminó.
+renamed = «{ $from }» ahora se llama «{ $to }».
+added = Se añadió «{ $title }» ({ $when }).
+edited = Cambiaron los detalles de «{ $title }».
+unread = No se pudieron leer las fechas de «{ $title }».
+converted = «{ $title }» está en otra zona horaria. Sus horas se convirtieron a { $zone }.
+new-zone = Las horas ahora están en { $to } en lugar de { $from }.
+private =
+    { $count ->
+        [one] Se omitió { $count } evento privado.
+       *[other] Se omitieron { $count } eventos privados.
+    }

@@ -73,7 +73,7 @@ code-program-missing = Sendoff recodifica los videos con ffmpeg, que no está en
 
 file-empty = Este archivo está vacío. Añade una imagen o un video.
 file-many-bytes = Este archivo supera los 30 MB. Redúcelo y vuelve a añadirlo.
-file-many-pixels = Esta imagen tiene más de 50 millones de píxeles. Redúcela y vuelve a añadirla.
+file-many-pixels = Esta imagen tiene más de 65 millones de píxeles. Redúcela y vuelve a añadirla.
 file-too-large = Esta imagen es demasiado grande para abrirla sin riesgo. Redúcela y vuelve a añadirla.
 file-damaged = Esta imagen está dañada o incompleta. Ábrela en otro programa, guárdala y vuelve a añadirla.
 file-heic = Sendoff necesita ffmpeg para abrir fotos HEIC. Instálalo (Linux: el paquete ffmpeg; macOS: brew install ffmpeg; Windows: winget install ffmpeg) o añade la foto en JPEG.

@@ -59,3 +59,6 @@ syncing =
        *[other] { $count } fotos están incompletas o solo en la nube. Se añadirán cuando se descarguen.
     }
 folder-problem = No se pudieron añadir algunas fotos de tu carpeta vigilada.
+original = Sin editar
+aside-names = Apartadas: { $names }
+skipped-names = Omitidos porque Sendoff no los lee como fotos: { $names }

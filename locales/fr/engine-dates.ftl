@@ -10,3 +10,14 @@ no-url = Cet ordinateur n’a pas l’URL du calendrier. Saisissez-la pour l’a
 vault-locked = Déverrouillez le coffre pour actualiser ce calendrier.
 moved = « { $title } » a été déplacé du { $from } au { $to }.
 cancelled = « { $title } » du { $from } a été annulé ou retiré.
+renamed = « { $from } » s’appelle maintenant « { $to } ».
+added = « { $title } » ({ $when }) a été ajouté.
+edited = Les détails de « { $title } » ont changé.
+unread = Les dates de « { $title } » sont illisibles.
+converted = « { $title } » est dans un autre fuseau horaire. Ses heures ont été converties pour { $zone }.
+new-zone = Les heures sont maintenant celles de { $to }, et non plus de { $from }.
+private =
+    { $count ->
+        [one] { $count } événement privé a été ignoré.
+       *[other] { $count } événements privés ont été ignorés.
+    }

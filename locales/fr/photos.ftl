@@ -59,3 +59,6 @@ syncing =
        *[other] { $count } photos sont incomplètes ou seulement dans le cloud. Elles seront ajoutées une fois téléchargées.
     }
 folder-problem = Certaines photos de votre dossier surveillé n’ont pas pu être ajoutées.
+original = Non retouchée
+aside-names = Écartées : { $names }
+skipped-names = Ignorés, car Sendoff ne les lit pas comme des photos : { $names }

@@ -10,3 +10,14 @@ no-url = Este computador não tem a URL do calendário. Digite-a para atualizá-
 vault-locked = Desbloqueie o cofre para atualizar este calendário.
 moved = “{ $title }” mudou de { $from } para { $to }.
 cancelled = “{ $title }” de { $from } foi cancelado ou removido.
+renamed = “{ $from }” agora se chama “{ $to }”.
+added = “{ $title }” ({ $when }) foi adicionado.
+edited = Os detalhes de “{ $title }” mudaram.
+unread = Não foi possível ler as datas de “{ $title }”.
+converted = “{ $title }” está em outro fuso horário. Os horários foram convertidos para { $zone }.
+new-zone = Os horários agora estão em { $to }, e não em { $from }.
+private =
+    { $count ->
+        [one] { $count } evento privado ficou de fora.
+       *[other] { $count } eventos privados ficaram de fora.
+    }

@@ -59,3 +59,6 @@ syncing =
        *[other] { $count } fotos estão incompletas ou só na nuvem. Elas serão adicionadas após o download.
     }
 folder-problem = Não foi possível adicionar algumas fotos da pasta monitorada.
+original = Sem edição
+aside-names = Deixadas de lado: { $names }
+skipped-names = Ignorados porque o Sendoff não os lê como fotos: { $names }

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
-use image::DynamicImage;
+use image::{DynamicImage, GenericImage as _, Rgba};
 use serde_json::{Value, json};
 use testkit::picture::{camera_jpeg, scene as motif};
 use testkit::{TeamServer, until};
@@ -101,6 +101,31 @@ fn photos_are_grouped_and_sorted_and_one_line_makes_a_draft() {
 }
 
 #[test]
+fn a_lookalike_waits_for_its_own_line_and_an_edit_replaces_its_original() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["x"]);
+    // only a short stroke, like one digit, tells them apart
+    let menu = |week: u32| {
+        let mut picture = motif(400, 300, 1);
+        (0..6).for_each(|x| picture.put_pixel(40 * week + x, 100, Rgba([0, 0, 0, 255])));
+        camera_jpeg(&picture, None)
+    };
+    upload(&scene.laptop, &[("menu.jpg", menu(1))]);
+    scene.ask("describe_photos", json!({ "group": groups(&scene.laptop)[0]["group"], "line": "This week’s menu" }));
+    let added = upload(&scene.laptop, &[("second.jpg", menu(2)), ("third.jpg", menu(3))]).1;
+    assert_eq!(json!([added["added"], added["aside"], list(&groups(&scene.laptop)).len()]), json!([2, [], 2]));
+
+    for (seed, original, edit) in [(2, "IMG_1234.JPG", "IMG_E1234.JPG"), (3, "PXL_5678.jpg", "PXL_5678-muokattu.jpg")] {
+        let time = format!("2026:07:0{seed} 10:00:00");
+        let picture = motif(400, 300, seed);
+        upload(&scene.laptop, &[(original, camera_jpeg(&picture, Some(&time)))]);
+        let (ids, added) = upload(&scene.laptop, &[(edit, camera_jpeg(&picture.blur(3.0), Some(&time)))]);
+        assert_eq!(groups(&scene.laptop)[0]["photos"], json!(ids));
+        assert_eq!([&added["aside"][0]["name"], &added["aside"][0]["reason"]], [original, "original"]);
+    }
+}
+
+#[test]
 fn a_photo_without_a_capture_time_is_dated_by_its_name_or_its_file() {
     let scene = Scene::bare();
     scene.persona("bakery", &[]);
@@ -177,13 +202,17 @@ fn a_watched_folder_waits_for_whole_files_and_adds_each_once() {
         json!([found["added"], found["waiting"], Value::from_iter(problems)])
     };
     assert_eq!(check(&scene), json!([1, 7, { "heic": 20 }]));
+    assert_eq!(scene.ask("get_photo_folder", json!({ "persona": persona }))["skipped"], json!(["IMG_1.MOV"]));
 
+    let newest_change = |scene: &Scene| scene.ask("list_changes", json!({}))["undo"][0]["undo"].as_u64();
+    let users_own = newest_change(&scene);
     put(&folder, "half.jpg", &late);
     let scene = scene.restarted();
     until("the finished photo joins its group", Duration::from_secs(60), || {
         scene.clock.sleep_through(Duration::from_secs(30));
         (list(&groups(&scene.laptop)[0]["photos"]).len() == 2).then_some(())
     });
+    assert!(newest_change(&scene) <= users_own, "Undo doesn't list what the folder added");
     scene.ask("discard_photo_group", json!({ "group": groups(&scene.laptop)[0]["group"] }));
     fs::rename(folder.join("half.jpg"), folder.join("2026/half.jpg")).unwrap();
     scene.clock.sleep_through(Duration::from_secs(600));
@@ -218,4 +247,30 @@ fn one_member_adds_photos_and_another_describes_them() {
     ask(&ben, "describe_photos", json!({ "group": groups(&ben)[0]["group"], "line": "Plum cake is back!" }));
     [&ben, &ada].into_iter().for_each(|laptop| laptop.settles());
     assert_eq!(json!([groups(&ada), drafts(&ada)[0]["text"]]), json!([[], "Plum cake is back!"]));
+}
+
+#[test]
+fn the_same_photos_and_calendar_from_two_computers_exist_once() {
+    let Some(mut server) = TeamServer::start() else { return };
+    let (ada, ben) = bakery(&server);
+    set_up(&ada, &["linkedin"]);
+    ada.ask("change_member", json!({ "person": ben.team()["me"], "role": "administrator", "personas": "all" }));
+    [&ada, &ben].into_iter().for_each(|laptop| laptop.settles());
+    server.stop();
+    let files = [("a.jpg", photo(1, "07:00")), ("b.jpg", photo(2, "07:10")), ("c.jpg", photo(3, "07:20"))];
+    upload(&ada, &files[..2]);
+    upload(&ben, &files);
+    let file =
+        "BEGIN:VCALENDAR\nBEGIN:VEVENT\nSUMMARY:Quiz\nDTSTART:20260101\nRRULE:FREQ=WEEKLY\nEND:VEVENT\nEND:VCALENDAR";
+    for (laptop, name) in [(&ada, "events.ics"), (&ben, "events (1).ics")] {
+        ask(laptop, "import_calendar", json!({ "name": name, "data": BASE64.encode(file) }));
+    }
+    server.begin();
+    [&ada, &ben, &ada].into_iter().for_each(|laptop| laptop.settles());
+    for laptop in [&ada, &ben] {
+        let shown = groups(laptop);
+        let calendars = ask(laptop, "get_dates", json!({}))["calendars"].take();
+        assert_eq!([list(&shown).len(), list(&shown[0]["photos"]).len(), list(&calendars).len()], [1, 3, 1]);
+        assert_eq!(laptop.team()["attention"], json!([]));
+    }
 }

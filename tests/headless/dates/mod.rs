@@ -243,3 +243,34 @@ fn the_plan_announces_a_ticked_event_and_a_move_flags_posts_that_shorten_its_tit
     assert_eq!(cafe.flagged(), posts[..2]);
     assert_eq!(drafts()[0]["contradictions"][0]["found"], "14 March");
 }
+
+#[test]
+fn an_import_names_what_it_changed_and_a_new_title_flags_the_posts() {
+    let cafe = Cafe::new();
+    let jazz = JAZZ.replace("DTSTART:20300314T180000Z", "DTSTART;TZID=America/Los_Angeles:20300314T210000");
+    let fair = "UID:fair|SUMMARY:Fair|DTSTART:20300320";
+    let data = BASE64.encode(ics(&[&jazz, fair]));
+    cafe.ask("import_calendar", json!({ "name": "cafe.ics", "data": data, "zone": "Europe/Berlin" }));
+    cafe.tick("Jazz night");
+    let rezoned = cafe.import(&[&jazz, fair]);
+    assert_eq!(
+        column(&rezoned["notes"], "/message"),
+        ["Times are now in America/Los_Angeles instead of Europe/Berlin."]
+    );
+    assert!(cafe.facts()[0].starts_with("Jazz night: Thursday, 14 March 2030 at 21:00"));
+    let about = ["Jazz night is on 14 March at 9 pm, no tickets needed!", "Jazz night is tonight"];
+    (13..).zip(about).for_each(|(day, text)| cafe.schedule(day, text));
+    cafe.schedule(28, "Photos of our jazz night.");
+    assert_eq!(cafe.flagged(), [""; 0]);
+
+    let renamed = jazz.replace("UID:jazz|SUMMARY:", "UID:other|SUMMARY:No ");
+    let saved = cafe.import(&[&renamed, fair, "UID:x|SUMMARY:Brunch|DTSTART:soon"]);
+    let notes = ["The dates of “Brunch” couldn’t be read.", "“Jazz night” is now called “No Jazz night”."];
+    assert_eq!(column(&saved["notes"], "/message"), notes);
+    let cafe = cafe.restarted_after(0);
+    assert_eq!(cafe.flagged(), about);
+    assert_eq!(cafe.calendar()["events"][0]["former_title"], "Jazz night");
+    let back = cafe.import(&[&jazz, &fair.replace("0320", "0321"), "UID:x|SUMMARY:Brunch|DTSTART:20300324"]);
+    assert_eq!(column(&back["notes"], "/kind"), ["renamed", "moved", "added"]);
+    assert_eq!(cafe.flagged(), [""; 0]);
+}

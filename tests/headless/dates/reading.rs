@@ -105,6 +105,8 @@ fn a_cut_file_is_always_refused_and_a_garbled_one_gives_only_days_in_range() {
             let at = random.usize(..bytes.len());
             bytes[at] = random.choice(*b"0199-:;,=\"\\\n TZ\xC3").unwrap();
         }
+        let zone = dates::updates::own_zone(&bytes, "Europe/Berlin", "2030-03-01T00:00:00Z".parse().unwrap());
+        assert!(zone.is_none_or(|zone| TimeZone::get(&zone).is_ok()));
         let Ok(reading) = read(&bytes) else { continue };
         for time in reading.events.iter().flat_map(|event| &event.times) {
             assert!(time.day <= time.last().min(reading.until) && time.last() >= reading.from, "{time:?}");

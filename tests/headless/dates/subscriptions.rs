@@ -115,6 +115,7 @@ fn the_last_good_copy_stays_until_the_server_recovers() {
     }
     let shown = refresh(ics(&[&JAZZ.replace("20300314", "soon"), QUIZ])).unwrap();
     assert_eq!([&shown["problem"], &shown["unreadable"], &shown["events"]], [&Value::Null, &json!(1), &events]);
+    assert_eq!(cafe.calendar()["unreadable_titles"], json!(["Jazz night"]));
     cafe.app.end();
     assert!(!has_secret(cafe.folder.path()));
 }

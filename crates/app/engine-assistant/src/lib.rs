@@ -3,9 +3,11 @@
 pub mod ai;
 pub mod dates;
 mod facts;
+mod photo_groups;
 pub mod photos;
 mod questions;
 pub mod semantic_search;
+mod shared_id;
 pub mod tools;
 
 // only its handlers are used

@@ -1,5 +1,7 @@
 //! Reads a persona's dates for the calendar and the week's plan.
 
+use std::collections::HashSet;
+
 use contract::ApiError;
 use dates::holidays;
 use domain::document::event_calendar::{CalendarEvent, EventCalendar, EventTime};
@@ -84,6 +86,11 @@ pub(crate) async fn notes_between(call: &Call, from: Date, to: Date) -> Result<V
         }
     }
     events.sort_by_key(|(start, _)| *start);
+    // one member may have subscribed to a calendar whose file another imported
+    let mut seen = HashSet::new();
+    events.retain(|(_, Entry { text, owners, .. })| {
+        seen.insert((owners.personas.clone(), text.from, text.to, text.title.clone(), text.note.clone()))
+    });
     Ok(notes.into_iter().chain(events.into_iter().map(|(_, note)| note)).collect())
 }
 

@@ -1,27 +1,54 @@
-//! Compares a new reading with the stored copy, and notes which occurrences were moved or cancelled.
+//! Compares a new reading with the stored copy, and notes which occurrences were moved, cancelled or renamed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use domain::document::event_calendar::{CalendarEvent, EventCalendar, EventChange, EventTime};
-use jiff::Timestamp;
 use jiff::civil::{Date, Time};
+use jiff::{Timestamp, ToSpan as _};
 
 use crate::ical::Reading;
+use crate::updates::identity::keep_ids;
+use crate::updates::{moves, renames};
 
 /// For one event, the soonest first: a year of a weekly series.
 const CHANGES_MAX: usize = 60;
 
 /// Another title, place or end on the same day is no move.
-type Slot = (Date, Option<Time>, Date);
+pub(crate) type Slot = (Date, Option<Time>, Date);
 
-fn slot(time: &EventTime) -> Slot {
+pub(crate) fn slot(time: &EventTime) -> Slot {
     (time.day, time.start, time.last())
 }
 
-/// Whether a reading is a newer copy of this calendar: it has at least half of its events.
+/// Whether a reading is a newer copy of this calendar: it has at least half of its events, by their ids or their titles. Titles
+/// count only if one event is still on its day, because next month's programme has the same titles too.
 pub fn is_copy_of(reading: &Reading, calendar: &EventCalendar) -> bool {
-    let shared = calendar.events.iter().filter(|event| reading.ids.contains(&event.id)).count();
-    shared > 0 && 2 * shared >= calendar.events.len() && (reading.name.is_empty() || reading.name == calendar.name)
+    let mut days = BTreeMap::<(&str, &str), BTreeSet<Date>>::new();
+    for event in &reading.events {
+        days.entry((&event.title, &event.place)).or_default().extend(event.times.iter().map(|time| time.day));
+    }
+    let this_month = reading.from.saturating_add(1.month());
+    let by_id: BTreeMap<&String, &CalendarEvent> = reading.events.iter().map(|event| (&event.id, event)).collect();
+    let mut shared = 0;
+    let mut missing = 0;
+    let mut is_anchored = false;
+    for event in &calendar.events {
+        let agrees = |new: &&CalendarEvent| new.title == event.title || new.times == event.times;
+        // any calendar has an event with the number 1
+        let has_id = match reading.has_numbered_ids {
+            true => by_id.get(&event.id).is_some_and(agrees),
+            false => reading.ids.contains(&event.id),
+        };
+        let namesakes = days.get(&(event.title.as_str(), event.place.as_str()));
+        is_anchored |= has_id || namesakes.is_some_and(|days| event.times.iter().any(|time| days.contains(&time.day)));
+        if has_id || namesakes.is_some() {
+            shared += 1;
+        } else if event.coming(this_month).next().is_some() {
+            missing += 1;
+        }
+    }
+    let has_same_name = reading.name.is_empty() || reading.name == calendar.name;
+    has_same_name && shared >= missing && is_anchored
 }
 
 /// `old` brought up to date. `ticked` has the ids of the events that are facts.
@@ -47,7 +74,9 @@ pub fn updated(
     for before in &old.events {
         let event = events.entry(before.id.clone()).or_insert_with(|| {
             let mut missing = before.clone();
-            missing.times.retain(|time| reading.unreadable.contains(&before.id) && time.last() >= reading.from);
+            let is_unreadable = reading.unreadable_titles.contains(&before.title)
+                || (!reading.has_numbered_ids && reading.unreadable.contains(&before.id));
+            missing.times.retain(|time| is_unreadable && time.last() >= reading.from);
             missing
         });
         let times: Vec<&EventTime> =
@@ -56,7 +85,7 @@ pub fn updated(
         let earlier: BTreeSet<Slot> = before.times.iter().map(slot).collect();
         let gone = before.coming(today).filter(|time| time.day <= last && !present.contains(&slot(time)));
         let added = times.into_iter().filter(|time| time.day <= last && !earlier.contains(&slot(time)));
-        let mut changes = before.changes.clone();
+        let mut changes: Vec<EventChange> = moves(before).cloned().collect();
         if before.times.is_empty() && event.times.len() == 1 {
             changes.iter_mut().for_each(|change| change.to = event.times.first().cloned());
         }
@@ -76,6 +105,8 @@ pub fn updated(
         changes.sort_by_key(|change| slot(&change.from));
         changes.truncate(CHANGES_MAX);
         event.changes = changes;
+        let renamed = renames::noted(before, event, ticked.contains(&before.id), today, now);
+        event.changes.extend(renamed);
     }
     let mut new = old.clone();
     (new.until, new.unreadable, new.events) = (reading.until, reading.unreadable.len(), events.into_values().collect());
@@ -85,29 +116,6 @@ pub fn updated(
         !event.times.is_empty() || !event.changes.is_empty()
     });
     new
-}
-
-/// Some websites make up new UIDs for each download. A new event takes the id of a missing one that has its title and a time of
-/// its, or else of the only coming one with its title.
-fn keep_ids(old: &[CalendarEvent], new: &mut Reading, today: Date) {
-    let known: BTreeSet<&String> = old.iter().map(|event| &event.id).collect();
-    let mut missing = BTreeMap::<&str, Vec<&CalendarEvent>>::new();
-    for event in old.iter().filter(|event| !new.ids.contains(&event.id)) {
-        missing.entry(&event.title).or_default().push(event);
-    }
-    for needs_time in [true, false] {
-        for event in new.events.iter_mut().filter(|event| !known.contains(&event.id)) {
-            let Some(namesakes) = missing.get_mut(event.title.as_str()) else { continue };
-            let slots: BTreeSet<Slot> = event.times.iter().map(slot).collect();
-            let found = namesakes.iter().position(|one| match needs_time {
-                true => one.times.iter().any(|time| slots.contains(&slot(time))),
-                false => namesakes.len() == 1 && (one.times.is_empty() || one.coming(today).next().is_some()),
-            });
-            if let Some(at) = found {
-                event.id.clone_from(&namesakes.swap_remove(at).id);
-            }
-        }
-    }
 }
 
 /// Matches the closest times first. What is left of `gone` was cancelled.

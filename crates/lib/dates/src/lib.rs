@@ -4,6 +4,7 @@ pub mod changes;
 pub mod holidays;
 pub mod ical;
 pub mod mentions;
+pub mod updates;
 pub mod wording;
 
 locale::texts! { "engine-": dates }

@@ -1,7 +1,7 @@
 //! Whether a text is about an occurrence that was moved or cancelled. It goes by the words, so handwritten posts are found too.
 
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use domain::document::event_calendar::{CalendarEvent, EventChange};
 use jiff::civil::{Date, Time};
@@ -45,8 +45,18 @@ fn words(text: &str) -> impl Iterator<Item = (String, Span)> {
     })
 }
 
+/// With its numbers.
+pub(crate) fn word_set(text: &str) -> BTreeSet<String> {
+    let words = text.split(|letter: char| !letter.is_alphanumeric());
+    words.filter(|word| !word.is_empty()).map(tabular::text::fold).collect()
+}
+
+pub(crate) fn is_filler(word: &str) -> bool {
+    FILLERS.split(' ').any(|filler| filler == word)
+}
+
 fn is_telling(word: &str) -> bool {
-    word.chars().count() >= LETTERS_MIN && !FILLERS.split(' ').any(|filler| filler == word)
+    word.chars().count() >= LETTERS_MIN && !is_filler(word)
 }
 
 impl<'a> Text<'a> {
@@ -56,6 +66,10 @@ impl<'a> Text<'a> {
             first.entry(word).or_insert(span);
         }
         Self { text, words: first, values: OnceCell::new() }
+    }
+
+    pub(crate) fn whole(&self) -> &'a str {
+        self.text
     }
 
     /// Where it names an event: the whole title, as a hashtag too, or two of its telling words.
@@ -94,7 +108,7 @@ impl<'a> Text<'a> {
         self.words.keys().any(|word| ANNOUNCEMENTS.iter().any(|start| word.starts_with(start)))
     }
 
-    fn day(&self, wanted: Date) -> Option<Span> {
+    pub(crate) fn day(&self, wanted: Date) -> Option<Span> {
         let wanted = [wanted.month(), wanted.day()].map(|number| u32::from(number.unsigned_abs()));
         self.find(|value| match *value {
             Value::Date { month, day: Some(day), ambiguous } => {

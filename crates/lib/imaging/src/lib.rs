@@ -4,6 +4,7 @@
 
 mod animation;
 mod cmyk;
+pub mod detail;
 mod encode;
 mod error;
 mod exif;
@@ -30,7 +31,8 @@ pub use photo::{Fingerprint, Photo};
 /// Bytes of a file as it comes.
 pub const FILE_MAX: usize = 30 * 1024 * 1024;
 const SIDE_MAX: u32 = 12_000;
-const PIXELS_MAX: u64 = 50_000_000;
+/// Takes a 64-megapixel phone's 9,248 by 6,936. With transparency, it still fits in [`DECODE_MAX`].
+const PIXELS_MAX: u64 = 65_000_000;
 const DECODE_MAX: u64 = 256 * 1024 * 1024;
 /// Longer sides are scaled down: no network shows more.
 pub const STORED_SIDE: u32 = 2_560;

@@ -422,12 +422,12 @@ fn colours_of_a_wider_space_come_out_as_they_were_meant() {
 fn the_largest_photograph_that_is_allowed_costs_no_more() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("large.jpg");
-    let large = RgbImage::from_fn(8_000, 6_000, |x, y| image::Rgb([(x / 32) as u8, (y / 24) as u8, 128]));
+    let large = RgbImage::from_fn(9_248, 6_936, |x, y| image::Rgb([(x / 37) as u8, (y / 28) as u8, 128]));
     let mut file = std::fs::File::create(&path).unwrap();
     large.write_with_encoder(JpegEncoder::new_with_quality(&mut file, 85)).unwrap();
     drop((large, file));
     let (took, peak, words) = alone(COST, ONE, &path);
-    println!("48 megapixels: {took:?}, {peak} KiB, {words}");
+    println!("64 megapixels: {took:?}, {peak} KiB, {words}");
     assert!(words.starts_with("ok ") && peak < MEMORY_MAX_KIB, "{peak} KiB, {words}");
 }
 

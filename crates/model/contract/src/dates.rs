@@ -68,6 +68,9 @@ pub struct CalendarView {
     pub until: Date,
     /// How many events couldn't be read.
     pub unreadable: usize,
+    /// The titles of the first 20 of them, in the result of an import and on the computer that checks a subscription.
+    #[serde(default)]
+    pub unreadable_titles: Vec<String>,
     /// Soonest first.
     pub events: Vec<EventView>,
 }
@@ -81,6 +84,9 @@ pub struct EventView {
     /// The coming occurrences. Empty if the event was cancelled.
     pub times: Vec<EventTime>,
     pub changes: Vec<EventChange>,
+    /// The title that it, or one of its coming occurrences, had before.
+    #[serde(default)]
+    pub former_title: Option<String>,
     pub ticked: bool,
 }
 
@@ -136,7 +142,7 @@ pub struct ImportCalendar {
     pub data: String,
     /// The calendar to replace. By default, one that has the same URL or mostly the same events.
     pub calendar: Option<DocumentId>,
-    /// The IANA time zone to give the events in. By default, that of the persona's country, or else the one in the settings.
+    /// The IANA time zone to give the events in. By default the calendar's own, or else that of the persona's country.
     pub zone: Option<String>,
 }
 
@@ -154,8 +160,45 @@ impl std::fmt::Debug for ImportCalendar {
 #[non_exhaustive]
 pub struct CalendarSaved {
     pub calendar: CalendarView,
+    /// Whether an import updated a calendar that was there.
+    #[serde(default)]
+    pub updated: bool,
+    /// What an import changed or left out.
+    #[serde(default)]
+    pub notes: Vec<ImportNote>,
     /// To take it back, pass each to `undo`, in this order.
     pub undo: Vec<u64>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ImportNote {
+    pub kind: ImportNoteKind,
+    /// A sentence in the user's language, which names the event.
+    pub message: String,
+}
+
+impl ImportNote {
+    pub const fn new(kind: ImportNoteKind, message: String) -> Self {
+        Self { kind, message }
+    }
+}
+
+/// In the order in which they are listed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ImportNoteKind {
+    /// The calendar has another time zone now, or an event was converted to it.
+    Zone,
+    Unreadable,
+    Removed,
+    Renamed,
+    Moved,
+    /// Its place, its description or its end.
+    Edited,
+    Added,
+    Private,
 }
 
 /// Checks a subscription now. If that fails, the last good copy stays.

@@ -88,7 +88,7 @@ pub enum BadFile {
     Empty,
     #[error("This file is larger than 30 MB. Make it smaller and add it again.")]
     ManyBytes,
-    #[error("This image has more than 50 million pixels. Make it smaller and add it again.")]
+    #[error("This image has more than 65 million pixels. Make it smaller and add it again.")]
     ManyPixels,
     #[error("This image is too large to open safely. Make it smaller and add it again.")]
     TooLarge,

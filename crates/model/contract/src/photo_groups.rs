@@ -41,8 +41,14 @@ pub struct AddPhotos {
 pub struct PhotosAdded {
     /// Includes those that are set aside.
     pub added: usize,
-    /// Photos that the persona had already.
+    /// The very same files that the persona had already.
     pub known: usize,
+    /// The photos that these additions set aside, which may be earlier ones.
+    #[serde(default)]
+    pub aside: Vec<PhotoAside>,
+    /// The names of the first 20 files that aren't photos, such as videos and RAW files.
+    #[serde(default)]
+    pub skipped: Vec<String>,
     /// Videos are left out, including those of Live Photos.
     pub videos: usize,
     /// Files that are still syncing, or only in the cloud.
@@ -51,6 +57,20 @@ pub struct PhotosAdded {
     pub cancelled: bool,
     /// Pass each to `undo`, in this order.
     pub undo: Vec<u64>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct PhotoAside {
+    pub photo: MediaId,
+    pub name: String,
+    pub reason: AsideReason,
+}
+
+impl PhotoAside {
+    pub const fn new(photo: MediaId, name: String, reason: AsideReason) -> Self {
+        Self { photo, name, reason }
+    }
 }
 
 /// All files that failed for one reason.
@@ -122,6 +142,8 @@ pub enum AsideReason {
     /// A better photo of the group is nearly equal.
     Similar,
     Manual,
+    /// The group has an edit of it.
+    Original,
 }
 
 /// Sets a photo aside, brings it back, or gives it a group of its own.
@@ -210,6 +232,9 @@ pub struct PhotoFolder {
     /// Files that are still syncing, or only in the cloud.
     pub waiting: usize,
     pub problems: Vec<PhotoProblem>,
+    /// The names of the first 20 files that aren't photos.
+    #[serde(default)]
+    pub skipped: Vec<String>,
     /// Why the last check failed as a whole.
     pub error: Option<ApiError>,
     /// While photos are being added.

@@ -1,12 +1,13 @@
 //! The calendars, each with its state and its coming events.
 
-use contract::dates::{CalendarView, DeleteCalendar, EventTime, EventView, RefreshCalendar, TickEvent};
+use contract::dates::{CalendarSaved, CalendarView, DeleteCalendar, EventTime, EventView, RefreshCalendar, TickEvent};
 use domain::id::{DocumentId, PersonaId};
 use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::import::Import;
+use super::report::Report;
 use crate::backend::{call, use_action};
 use crate::components::{Button, Icon, IconButton, Look, Notice, NoticeTone};
 use crate::frame::context::{Clock, use_frame};
@@ -24,6 +25,7 @@ pub struct Props {
 #[component]
 pub fn Calendars(props: &Props) -> Html {
     let ((texts, ..), persona, may) = (use_frame(), props.persona, props.may);
+    let report = use_state_eq(|| None::<CalendarSaved>);
     let cards = props.calendars.iter().filter_map(|calendar| {
         calendar.id.map(|id| html! { <Card key={id.to_string()} {id} {persona} calendar={calendar.clone()} {may} /> })
     });
@@ -31,7 +33,8 @@ pub fn Calendars(props: &Props) -> Html {
         <>
             <p class="sm muted">{ texts.dates.events_hint() }</p>
             <>{ for cards }</>
-            if may { <Import {persona} /> }
+            if may { <Import {persona} ondone={report.setter().to_callback().reform(Some)} /> }
+            <Report saved={(*report).clone()} onclose={report.setter().to_callback().reform(|()| None)} />
         </>
     }
 }
@@ -50,6 +53,8 @@ fn row(event: &EventView, clock: &Clock, may: bool, tick: &Callback<(String, boo
     let hour = |time: &EventTime| time.start.map(|start| crate::state::time::time(time.day.to_datetime(start)));
     let (next, change) = (event.times.first(), event.changes.first());
     let details = [
+        next.and_then(|time| time.title.clone()),
+        event.former_title.as_ref().map(|title| t.renamed_from(title)),
         next.and_then(hour),
         next.and_then(|time| time.last_day).map(|last| t.until(&day(last))),
         Some(next.and_then(|time| time.place.as_ref()).unwrap_or(&event.place).clone())
@@ -87,6 +92,15 @@ fn Card(props: &CardProps) -> Html {
     let (shown, replaces, checking) = (use_state_eq(|| SHOWN_FIRST), use_state_eq(|| false), use_action());
     let more = use_callback((shown.setter(), *shown), |_: MouseEvent, (shown, count)| shown.set(count + SHOWN_NEXT));
     let (replace, is_replacing, is_checking) = (replaces.setter().to_callback(), *replaces, checking.is_busy());
+    let report = use_state_eq(|| None::<CalendarSaved>);
+    let replaced = {
+        let replace = replace.clone();
+        let report = report.setter();
+        Callback::from(move |saved| {
+            replace.emit(false);
+            report.set(Some(saved));
+        })
+    };
     let tick = {
         let toaster = toaster.clone();
         Callback::from(move |(event, ticked)| toaster.run_quietly(TickEvent { calendar, event, ticked: Some(ticked) }))
@@ -126,9 +140,15 @@ fn Card(props: &CardProps) -> Html {
                 }
             </div>
             if let Some(problem) = &view.problem { <Notice tone={NoticeTone::Warn}>{ format!("{problem} {}", t.last_copy()) }</Notice> }
-            if view.unreadable > 0 { <Notice tone={NoticeTone::Warn}>{ t.unreadable(view.unreadable) }</Notice> }
+            if view.unreadable > 0 {
+                <Notice tone={NoticeTone::Warn}>
+                    <p>{ t.unreadable(view.unreadable) }</p>
+                    if !view.unreadable_titles.is_empty() { <p dir="auto">{ view.unreadable_titles.join(" · ") }</p> }
+                </Notice>
+            }
             if view.subscribed && !view.checked_here { <p class="sm muted">{ t.elsewhere() }</p> }
-            if is_replacing { <Import persona={props.persona} {calendar} ondone={replace.reform(|()| false)} /> }
+            if is_replacing { <Import persona={props.persona} {calendar} ondone={replaced} /> }
+            <Report saved={(*report).clone()} onclose={report.setter().to_callback().reform(|()| None)} />
             if view.events.is_empty() { <p class="muted">{ t.no_events() }</p> }
             <ul class="date-list">{ for view.events.iter().take(*shown).map(|event| row(event, &clock, props.may, &tick)) }</ul>
             if view.events.len() > *shown { <Button look={Look::Quiet} onclick={more}>{ t.show_more() }</Button> }

@@ -1,13 +1,13 @@
 //! Subscribing to a URL or choosing a file, for a new calendar or in place of one.
 
-use contract::dates::ImportCalendar;
+use contract::dates::{CalendarSaved, ImportCalendar};
 use contract::{ApiError, Code};
 use domain::id::{DocumentId, PersonaId};
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::backend::{call, use_action};
-use crate::components::{Button, Field, Icon, Look, Notice, NoticeTone, TextInput};
+use crate::components::{Button, Field, Icon, Look, Notice, NoticeTone, TextInput, ZonePicker};
 use crate::files::{files_of, read_whole};
 use crate::frame::context::use_frame;
 use crate::i18n::Texts;
@@ -21,8 +21,7 @@ pub struct Props {
     pub persona: PersonaId,
     #[prop_or_default]
     pub calendar: Option<DocumentId>,
-    #[prop_or_default]
-    pub ondone: Callback<()>,
+    pub ondone: Callback<CalendarSaved>,
 }
 
 async fn encoded(file: &File, texts: &Texts) -> Result<String, ApiError> {
@@ -34,12 +33,14 @@ async fn encoded(file: &File, texts: &Texts) -> Result<String, ApiError> {
 
 #[component]
 pub fn Import(props: &Props) -> Html {
-    let (texts, _, toaster) = use_frame();
+    let (texts, clock, toaster) = use_frame();
+    let zone = use_state_eq(|| None::<AttrValue>);
     let (url, username, password) = (use_state_eq(String::new), use_state_eq(String::new), use_state_eq(String::new));
     let (t, action, input) = (texts.dates, use_action(), use_node_ref());
     let (needs_login, error) = (use_state_eq(|| false), use_state_eq(|| None::<String>));
     let import = {
         let (persona, calendar, action) = (props.persona, props.calendar, action.clone());
+        let zone = zone.clone();
         let state = (
             [url.clone(), username.clone(), password.clone()],
             needs_login.setter(),
@@ -51,6 +52,8 @@ pub fn Import(props: &Props) -> Html {
             let (fields, needs_login, error, ondone, toaster) = state.clone();
             let mut request = ImportCalendar::default();
             (request.persona, request.calendar) = (Some(persona), calendar);
+            let zone = zone.clone();
+            request.zone = (*zone).as_deref().map(str::to_owned);
             if file.is_none() {
                 [request.url, request.username, request.password] = fields.each_ref().map(|field| (**field).clone());
             }
@@ -70,7 +73,8 @@ pub fn Import(props: &Props) -> Html {
                         toaster.done_in_steps(t.imported(&saved.calendar.name), &saved.undo);
                         fields.iter().for_each(|field| field.set(String::new()));
                         needs_login.set(false);
-                        ondone.emit(());
+                        zone.set(None);
+                        ondone.emit(saved);
                     }
                     Err(failure) => {
                         if failure.code == Code::WrongCredentials {
@@ -100,6 +104,8 @@ pub fn Import(props: &Props) -> Html {
             input.click();
         }
     });
+    let toggled_zone = zone.is_none().then(|| clock.zone_name.clone());
+    let toggle_zone = zone.setter().to_callback().reform(move |_: MouseEvent| toggled_zone.clone());
     let suffix = props.calendar.map(|id| format!("-{id}")).unwrap_or_default();
     let id = |name: &str| format!("calendar-{name}{suffix}");
     let field = |name: &str, label: &'static str, hint: &'static str, typed: &UseStateHandle<String>| {
@@ -116,11 +122,17 @@ pub fn Import(props: &Props) -> Html {
             if *needs_login {
                 <div class="date-fields">{ field("username", t.username(), "", &username) }{ field("password", t.password(), "", &password) }</div>
             }
+            if let Some(value) = (*zone).clone() {
+                <Field id={id("zone")} label={t.zone()}>
+                    <ZonePicker id={id("zone")} {value} onchange={zone.setter().to_callback().reform(Some)} />
+                </Field>
+            }
             if let Some(error) = &*error { <Notice tone={NoticeTone::Bad}>{ error.clone() }</Notice> }
             <div class="row wrap">
                 <Button id={id("subscribe")} look={Look::Go} disabled={url.is_empty()} busy={action.is_busy()} onclick={subscribe.reform(|_: MouseEvent| ())}>{ t.subscribe() }</Button>
                 <input ref={input} type="file" class="hidden" id={id("file")} accept=".ics,.ical,text/calendar" tabindex="-1" aria-hidden="true" {onchange} />
                 <Button icon={Icon::Folder} onclick={choose}>{ t.import_file() }</Button>
+                <Button look={Look::Quiet} onclick={toggle_zone}>{ if zone.is_some() { t.own_zone() } else { t.choose_zone() } }</Button>
                 <span class="sm muted" role="status">if action.is_busy() { { t.reading() } }</span>
             </div>
         </div>

@@ -3,6 +3,7 @@
 mod calendars;
 mod holidays;
 mod import;
+mod report;
 
 use std::rc::Rc;
 

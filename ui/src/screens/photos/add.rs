@@ -11,7 +11,7 @@ use jiff::Timestamp;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
-use super::{Change, error_notice, problem_notices};
+use super::{Change, aside_label, error_notice, problem_notices};
 use crate::backend::{call, use_action};
 use crate::components::{Button, Icon, Look};
 use crate::files::{self, files_of, hang_over};
@@ -20,6 +20,8 @@ use crate::i18n::use_texts;
 use crate::platform;
 
 pub(super) const CHOOSE: &str = "photos-choose";
+/// Each group shows the others.
+const ASIDE_NAMED_MAX: usize = 12;
 
 /// The files of a running upload. More can be dropped meanwhile.
 #[derive(Default)]
@@ -77,6 +79,7 @@ impl Upload {
             let mut result = self.result.borrow_mut();
             result.added += reply.added;
             result.known += reply.known;
+            result.aside.extend(reply.aside);
             result.undo.splice(..0, reply.undo);
         }
         Ok(())
@@ -147,6 +150,11 @@ pub fn DropZone(props: &Props) -> Html {
         }
     };
     let (done, all, result) = (upload.done.get(), upload.all.get(), upload.result.borrow().clone());
+    let aside = result.aside.iter().map(|one| format!("{} ({})", one.name, aside_label(texts, one.reason)));
+    let mut aside: Vec<String> = aside.collect();
+    if aside.len() > ASIDE_NAMED_MAX {
+        aside.splice(ASIDE_NAMED_MAX.., ["…".to_owned()]);
+    }
     let cancel = move |_: MouseEvent| {
         upload.queue.take();
         platform::focus_id(CHOOSE);
@@ -164,6 +172,7 @@ pub fn DropZone(props: &Props) -> Html {
                     <Button look={Look::Quiet} onclick={cancel}>{ texts.frame.cancel() }</Button>
                 </div>
             }
+            if !aside.is_empty() { <p class="sm muted" role="status">{ t.aside_names(&aside.join(", ")) }</p> }
             if result.known > 0 { <p class="sm muted" role="status">{ t.known(result.known) }</p> }
             if result.videos > 0 { <p class="sm muted" role="status">{ t.videos(result.videos) }</p> }
             { problem_notices(texts, &result.problems) }

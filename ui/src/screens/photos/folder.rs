@@ -59,6 +59,7 @@ pub fn Folder(props: &Props) -> Html {
                 <div class="row">{ progress(done, all, &texts.library.adding(done, all)) }</div>
             } else if let Some(watched) = watched {
                 if watched.waiting > 0 { <p class="sm" role="status">{ t.syncing(watched.waiting) }</p> }
+                if !watched.skipped.is_empty() { <p class="sm muted">{ t.skipped_names(&watched.skipped.join(", ")) }</p> }
                 { problem_notices(texts, &watched.problems) }
                 { error_notice(texts, watched.error.as_ref()) }
             }

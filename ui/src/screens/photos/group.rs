@@ -13,7 +13,7 @@ use domain::id::{DocumentId, MediaId, PersonaId};
 use yew::prelude::*;
 
 use super::add::CHOOSE;
-use super::{Change, error_notice};
+use super::{Change, aside_label, error_notice};
 use crate::backend::{call, use_action};
 use crate::components::{Button, Icon, IconButton, Look, Menu, MenuItem, Picture, TextInput};
 use crate::frame::context::use_frame;
@@ -107,11 +107,7 @@ pub fn Group(props: &Props) -> Html {
             (view.photos.len() + view.aside.len() > 1).then(|| item(t.own_group(), PhotoPlace::NewGroup)),
         ];
         let items: Vec<MenuItem> = items.into_iter().flatten().collect();
-        let why = reason.map(|reason| match reason {
-            AsideReason::Blurred => t.blurred(),
-            AsideReason::Similar => t.similar(),
-            _ => t.unused(),
-        });
+        let why = reason.map(|reason| aside_label(texts, reason));
         let trigger = html! { <Picture media={photo} alt="" size={ImageSize::Thumb} /> };
         html! {
             <li key={photo.to_string()} class={why.map(|_| "is-aside")}>

@@ -6,7 +6,7 @@ mod group;
 
 use contract::models::GetAssistant;
 use contract::personas::ListPersonas;
-use contract::photo_groups::{GetPhotoFolder, ListPhotoGroups, PhotoProblem, SuggestPhotoLine};
+use contract::photo_groups::{AsideReason, GetPhotoFolder, ListPhotoGroups, PhotoProblem, SuggestPhotoLine};
 use contract::{ApiError, Code};
 use domain::id::{DocumentId, PersonaId};
 use yew::prelude::*;
@@ -36,6 +36,15 @@ fn sentence(texts: &Texts, error: &ApiError) -> String {
 
 fn error_notice(texts: &Texts, error: Option<&ApiError>) -> Html {
     error.map(|error| html! { <Notice tone={NoticeTone::Bad}>{ sentence(texts, error) }</Notice> }).unwrap_or_default()
+}
+
+fn aside_label(texts: &Texts, reason: AsideReason) -> &'static str {
+    match reason {
+        AsideReason::Blurred => texts.photos.blurred(),
+        AsideReason::Similar => texts.photos.similar(),
+        AsideReason::Original => texts.photos.original(),
+        _ => texts.photos.unused(),
+    }
 }
 
 fn problem_notices(texts: &Texts, problems: &[PhotoProblem]) -> Html {

@@ -1,28 +1,26 @@
-//! Importing, updating and removing calendars. A copy is replaced only by one that was read whole.
+//! Showing, updating and removing calendars. A copy is replaced only by one that was read whole.
 
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD as BASE64;
-use contract::dates::{
-    CalendarSaved, CalendarView, DeleteCalendar, EventView, ImportCalendar, RefreshCalendar, TickEvent,
-};
+use std::sync::Arc;
+
+use contract::dates::{CalendarSaved, CalendarView, DeleteCalendar, EventView, RefreshCalendar, TickEvent};
 use contract::program::Saved;
 use contract::{ApiError, BadInput, Code, Origin, Tag};
 use dates::changes;
 use dates::ical::{self, Reading};
+use dates::updates::{moves, renames};
 use domain::document::event_calendar::EventCalendar;
 use domain::document::{Body as _, Typed, Write};
-use domain::id::{DocumentId, PersonaId};
+use domain::id::DocumentId;
 use domain::{Mutation, Reject};
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::{Engine, Note};
-use engine_planning::dates::calendars_of;
 use jiff::tz::TimeZone;
 use tokio::sync::{Mutex, MutexGuard};
 
 use super::event_facts::{EventFacts, day_in, language};
+use super::notes;
 use super::subscription::{self, CHECKS, Check, Subscription};
-use crate::ai::week_plan::persona_of;
 
 #[derive(Default)]
 struct Writing(Mutex<()>);
@@ -37,7 +35,7 @@ pub(super) async fn find(engine: &Engine, id: DocumentId) -> Result<Typed<EventC
 }
 
 /// Returns what undoes the writes, the last one first.
-async fn write(engine: &Engine, writes: Vec<Write>) -> Result<Vec<u64>, ApiError> {
+pub(super) async fn write(engine: &Engine, writes: Vec<Write>) -> Result<Vec<u64>, ApiError> {
     let mut undo = Vec::new();
     for write in writes {
         undo.extend(engine.mutate(Mutation::WriteDocument(write)).await?.undo());
@@ -61,20 +59,23 @@ pub(super) async fn view(engine: &Engine, calendar: &Typed<EventCalendar>) -> Re
     (view.subscribed, view.checked_here) = (copy.subscribed, subscription::sealed(engine, calendar).await?.is_some());
     let check = subscription::checks(engine).await?.remove(&calendar.id).filter(|_| view.checked_here);
     view.read_at = check.as_ref().and_then(|check| check.read_at).unwrap_or_default().max(calendar.updated_at);
+    view.unreadable_titles = check.as_ref().map(|check| check.unreadable.clone()).unwrap_or_default();
     view.problem = check.and_then(|check| check.problem);
     let today = day_in(copy, engine.now());
     for event in &copy.events {
         let mut shown = EventView::default();
         (shown.id, shown.title, shown.place) = (event.id.clone(), event.title.clone(), event.place.clone());
         (shown.times, shown.ticked) = (event.coming(today).cloned().collect(), facts.is_ticked(event));
-        shown.changes = event.changes.iter().filter(|change| change.from.last() >= today).cloned().collect();
+        shown.changes = moves(event).filter(|change| change.from.last() >= today).cloned().collect();
+        let rename = renames(event).find(|rename| rename.change.from.last() >= today);
+        shown.former_title = rename.map(|rename| rename.from.to_owned());
         view.events.extend((!shown.times.is_empty() || !shown.changes.is_empty()).then_some(shown));
     }
     view.events.sort_by_cached_key(|event| event.times.first().or(event.changes.first().map(|one| &one.from)).cloned());
     Ok(view)
 }
 
-async fn read(engine: &Engine, bytes: Vec<u8>, zone: &str, code: Code) -> Result<Reading, ApiError> {
+pub(super) async fn read(engine: &Engine, bytes: Arc<Vec<u8>>, zone: &str, code: Code) -> Result<Reading, ApiError> {
     let zone = TimeZone::get(zone).map_err(|_| BadInput::UnknownZone { zone: zone.to_owned() })?;
     let today = zone.to_datetime(engine.now()).date();
     let reading = blocking(move || ical::read(&bytes, &zone, today)).await?;
@@ -83,7 +84,7 @@ async fn read(engine: &Engine, bytes: Vec<u8>, zone: &str, code: Code) -> Result
 
 /// What replaces `old` with `reading`, under the name and source of `head`. The facts come first, so that an interrupted update is
 /// finished by the next.
-async fn update(
+pub(super) async fn update(
     call: &Call,
     old: &Typed<EventCalendar>,
     head: EventCalendar,
@@ -98,15 +99,24 @@ async fn update(
     Ok(writes)
 }
 
-async fn note_check(
+/// A successful `outcome` has the titles of the events that couldn't be read.
+pub(super) async fn note_check(
     engine: &Engine,
     calendar: &Typed<EventCalendar>,
-    error: Option<&ApiError>,
+    outcome: Result<Vec<String>, ApiError>,
 ) -> Result<(), ApiError> {
-    let (mut checks, at) = (subscription::checks(engine).await?, engine.now());
-    let read_at = if error.is_none() { Some(at) } else { checks.get(&calendar.id).and_then(|check| check.read_at) };
-    let (slot, problem) = (subscription::slot(calendar), error.map(|error| error.message.clone()));
-    checks.insert(calendar.id, Check { slot, at, read_at, problem });
+    let mut checks = subscription::checks(engine).await?;
+    let slot = subscription::slot(calendar);
+    let at = engine.now();
+    let check = match outcome {
+        Ok(unreadable) => Check { slot, at, read_at: Some(at), problem: None, unreadable },
+        Err(error) => {
+            let (read_at, unreadable) =
+                checks.remove(&calendar.id).map(|last| (last.read_at, last.unreadable)).unwrap_or_default();
+            Check { slot, at, read_at, problem: Some(error.message), unreadable }
+        }
+    };
+    checks.insert(calendar.id, check);
     engine.put_setting(CHECKS, &checks).await
 }
 
@@ -115,107 +125,21 @@ pub(super) async fn refresh(call: &Call, calendar: &Typed<EventCalendar>) -> Res
     let engine = &*call.engine;
     let attempt = async {
         let bytes = Subscription::stored(engine, calendar).await?.download(engine).await?;
-        let reading = read(engine, bytes, &calendar.text.zone, Code::BadAnswer).await?;
+        let reading = read(engine, Arc::new(bytes), &calendar.text.zone, Code::BadAnswer).await?;
+        let unreadable = notes::unreadable_titles(&reading);
         let _writing = lock(engine).await;
         // whatever replaced it during the download is newer
-        if find(engine, calendar.id).await?.text != calendar.text {
-            return Ok(());
+        if find(engine, calendar.id).await?.text == calendar.text {
+            write_unlisted(engine, update(call, calendar, calendar.text.clone(), reading).await?).await?;
         }
-        write_unlisted(engine, update(call, calendar, calendar.text.clone(), reading).await?).await
+        Ok::<_, ApiError>(unreadable)
     };
     let outcome = attempt.await;
     let _writing = lock(engine).await;
-    note_check(engine, calendar, outcome.as_ref().err()).await?;
+    note_check(engine, calendar, outcome.clone()).await?;
     // a failure changes what the calendar shows too
     engine.announce(&[Tag::Documents], Origin::Scheduler);
-    outcome
-}
-
-/// The persona's calendar that an import is a newer copy of. A file never takes a subscription's place unasked.
-async fn earlier(
-    engine: &Engine,
-    persona: PersonaId,
-    subscription: Option<&Subscription>,
-    reading: &Reading,
-) -> Result<Option<Typed<EventCalendar>>, ApiError> {
-    let mut similar = None;
-    for calendar in calendars_of(engine, persona).await? {
-        if let Some(new) = subscription
-            && Subscription::stored(engine, &calendar).await.is_ok_and(|old| old.url == new.url)
-        {
-            return Ok(Some(calendar));
-        }
-        if (subscription.is_some() || !calendar.text.subscribed) && changes::is_copy_of(reading, &calendar.text) {
-            similar = Some(calendar);
-        }
-    }
-    Ok(similar)
-}
-
-async fn contents(engine: &Engine, request: &mut ImportCalendar) -> Result<(Option<Subscription>, Vec<u8>), ApiError> {
-    let bad = |message| ApiError::new(Code::BadRequest, message);
-    match (request.url.is_empty(), request.name.trim().is_empty()) {
-        (true, false) => {
-            let data = std::mem::take(&mut request.data);
-            let bytes = blocking(move || BASE64.decode(data.lines().collect::<String>())).await?;
-            Ok((None, bytes.map_err(|_| bad("`data` must be the file in Base64."))?))
-        }
-        (false, _) if request.data.is_empty() => {
-            if engine.sample {
-                return Err(ApiError::new(Code::Unreachable, engine.texts().feeds.sample()));
-            }
-            let subscription = Subscription::typed(engine, request)?;
-            engine.keeper().may_connect()?;
-            let bytes = subscription.download(engine).await?;
-            Ok((Some(subscription), bytes))
-        }
-        _ => Err(bad("Give either a file’s `name` and `data`, or a calendar’s `url`.")),
-    }
-}
-
-#[handler]
-async fn import_calendar(call: &Call, request: ImportCalendar) -> Result<CalendarSaved, ApiError> {
-    let (engine, persona, mut request) = (&*call.engine, persona_of(call, request.persona).await?, request);
-    let (subscription, bytes) = contents(engine, &mut request).await?;
-    let (source, code) = match &subscription {
-        Some(subscription) => (subscription.url.host_str().unwrap_or_default(), Code::BadAnswer),
-        None => (request.name.as_str(), Code::BadRequest),
-    };
-    let zone = match &request.zone {
-        Some(zone) => zone.clone(),
-        None => super::holidays::home_zone(engine, persona, &bytes).await?,
-    };
-    let mut reading = read(engine, bytes.clone(), &zone, code).await?;
-    let _writing = lock(engine).await;
-    let old = match request.calendar {
-        Some(id) => {
-            Some(calendars_of(engine, persona).await?.into_iter().find(|one| one.id == id).ok_or(Reject::NotFound)?)
-        }
-        None => earlier(engine, persona, subscription.as_ref(), &reading).await?,
-    };
-    let mut head = old.as_ref().map(|old| old.text.clone()).unwrap_or_default();
-    (head.source, head.subscribed) = (feeds::one_line(source, EventCalendar::NAME_MAX - 1), subscription.is_some());
-    head.name = if reading.name.is_empty() { head.source.clone() } else { reading.name.clone() };
-    let (calendar, undo) = if let Some(old) = old {
-        // in another zone, every event would seem to have moved
-        if head.zone != zone {
-            reading = read(engine, bytes, &head.zone, code).await?;
-        }
-        let undo = write(engine, update(call, &old, head, reading).await?).await?;
-        (find(engine, old.id).await?, undo)
-    } else {
-        (head.persona, head.zone) = (Some(persona), zone);
-        let new = changes::updated(&head, reading, &[].into(), day_in(&head, engine.now()), engine.now());
-        let (calendar, undo) = engine.save_document(None, &new, None).await?;
-        (calendar, Vec::from_iter(undo))
-    };
-    if let Some(subscription) = subscription {
-        note_check(engine, &calendar, None).await?;
-        subscription.store(engine, &calendar).await?;
-    }
-    let mut saved = CalendarSaved::default();
-    (saved.calendar, saved.undo) = (view(engine, &calendar).await?, undo);
-    Ok(saved)
+    outcome.map(drop)
 }
 
 #[handler]

@@ -22,7 +22,7 @@ async fn audiences(engine: &Engine, persona: PersonaId) -> Result<Vec<Audience>,
     Ok(all.filter(|one| one.personas.contains(&persona)).collect())
 }
 
-/// The zone for a new calendar. Posts must give the hour in the persona's country, which may not be the user's.
+/// The zone for a calendar that names none. Posts must give the hour in the persona's country, which may not be the user's.
 pub(super) async fn home_zone(engine: &Engine, persona: PersonaId, file: &[u8]) -> Result<String, ApiError> {
     let zones = holidays::zones(&country(engine, persona, &holiday_choice(engine, persona).await?).await?);
     let mut chosen = audiences(engine, persona).await?.into_iter().map(|one| one.zone).chain([engine.zone()]);

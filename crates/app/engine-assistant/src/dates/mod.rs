@@ -3,6 +3,8 @@
 mod calendars;
 mod event_facts;
 mod holidays;
+mod import;
+mod notes;
 mod subscription;
 mod watch;
 

@@ -30,6 +30,9 @@ pub(super) struct Check {
     pub at: Timestamp,
     pub read_at: Option<Timestamp>,
     pub problem: Option<String>,
+    /// The titles of the events whose dates couldn't be read at `read_at`.
+    #[serde(default)]
+    pub unreadable: Vec<String>,
 }
 
 pub(super) async fn checks(engine: &Engine) -> Result<BTreeMap<DocumentId, Check>, ApiError> {

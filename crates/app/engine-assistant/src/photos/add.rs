@@ -1,6 +1,6 @@
-//! Reads photos, and puts them in the library and in groups.
+//! Reads photos and stores their files.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::VecDeque;
 use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -8,16 +8,14 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use contract::photo_groups::{AddPhotos, PhotoProblem, PhotosAdded, ReadPhoto};
 use contract::{ApiError, BadFile};
-use domain::document::photo_group::{PhotoGroup, Shot};
-use domain::id::{MediaId, PersonaId};
+use domain::Reject;
+use domain::document::photo_group::Shot;
+use domain::id::MediaId;
 use domain::media::{Media, named_for};
-use domain::owners::Owners;
 use domain::team::Right;
-use domain::{Mutation, Reject};
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
-use engine_core::engine::{Engine, Note};
-use engine_core::locks::FileLock;
+use engine_core::engine::Engine;
 use engine_core::transfers::Transfer;
 use engine_media::images;
 use futures::StreamExt;
@@ -25,8 +23,9 @@ use futures::stream::BoxStream;
 use imaging::Photo;
 use jiff::Timestamp;
 
+use super::commit::commit;
 use super::scan::{Found, Listing};
-use super::{groups, taken};
+use super::taken;
 use crate::ai::bad_request;
 use crate::ai::week_plan::persona_of;
 
@@ -36,8 +35,8 @@ const AT_ONCE: usize = 2;
 /// A photo whose file is stored, and that isn't in the library yet.
 #[derive(Debug, Clone)]
 pub(super) struct Stored {
-    media: Media,
-    shot: Shot,
+    pub media: Media,
+    pub shot: Shot,
 }
 
 /// The latest results of `read_photo`.
@@ -117,6 +116,7 @@ async fn add_photos(call: &Call, command: AddPhotos) -> Result<PhotosAdded, ApiE
     let mut photos = read.iter().map(uploaded).collect::<Option<Vec<_>>>().ok_or(Reject::MediaMissing)?;
     let mut reply = PhotosAdded::default();
     (reply.videos, reply.waiting) = (listing.videos, listing.unfinished + listing.placeholders.len());
+    reply.skipped = listing.skipped.into_iter().collect();
     let mut reading = read_files(call, listing.photos, &running.transfer);
     while let Some((file, stored)) = reading.next().await {
         match stored {
@@ -127,41 +127,4 @@ async fn add_photos(call: &Call, command: AddPhotos) -> Result<PhotosAdded, ApiE
     reply.cancelled = running.transfer.wanted().is_err();
     commit(engine, persona, photos, &mut reply).await?;
     Ok(reply)
-}
-
-/// The library comes first, so a repeat completes a call that was interrupted.
-#[boxed::boxed]
-pub(super) async fn commit(
-    engine: &Engine,
-    persona: PersonaId,
-    photos: Vec<Stored>,
-    reply: &mut PhotosAdded,
-) -> Result<(), ApiError> {
-    let count = photos.len();
-    if count == 0 {
-        return Ok(());
-    }
-    let _lock = FileLock::take(&engine.folder.join("photo-groups.lock")).await?;
-    let unique: BTreeMap<MediaId, Stored> = photos.into_iter().map(|stored| (stored.media.id, stored)).collect();
-    let owned = |Stored { media, shot }| (Media { owners: Owners::of(Some(persona)), ..media }, shot);
-    let (media, mut shots): (Vec<Media>, Vec<Shot>) = unique.into_values().map(owned).unzip();
-    match engine.try_mutate(&Mutation::ImportMedia { media }, Note::default()).await? {
-        Err(Reject::Exists) => {}
-        done => reply.undo.extend(done?.undo()),
-    }
-    let mut before = engine.documents::<PhotoGroup>().await?;
-    before.retain(|group| group.text.persona == Some(persona));
-    let grouped: BTreeSet<MediaId> = before.iter().flat_map(|group| &group.text.shots).map(|shot| shot.file).collect();
-    shots.retain(|shot| !grouped.contains(&shot.file));
-    let mut after: Vec<PhotoGroup> = before.iter().map(|group| group.text.clone()).collect();
-    let (added, after) = blocking(move || (groups::place(&mut after, persona, shots), after)).await?;
-    (reply.added, reply.known) = (added, count - added);
-    for (index, group) in after.iter().enumerate() {
-        let (id, base) = before.get(index).map(|old| (old.id, &old.text)).unzip();
-        if base != Some(group) {
-            reply.undo.extend(engine.save_document(id, group, base).await?.1);
-        }
-    }
-    reply.undo.reverse();
-    Ok(())
 }

@@ -1,7 +1,8 @@
 //! Posts from phone photos: they are added or found in a watched folder, grouped by time, and drafted from one line a group.
 
 mod add;
-mod groups;
+mod commit;
+mod place;
 mod scan;
 mod taken;
 mod watch;
@@ -33,25 +34,7 @@ pub use self::watch::watch;
 use crate::ai::bad_request;
 use crate::ai::suggest::suggest;
 use crate::ai::week_plan::{OwnWords, draft_own_words};
-
-/// Those of a group's photos that are still in the library.
-async fn files_of(call: &Call, group: &PhotoGroup) -> Result<Vec<Media>, ApiError> {
-    let ids: Vec<MediaId> = group.shots.iter().map(|shot| shot.file).collect();
-    let mut files = call.engine.store.media(&ids).await.map_err(storage)?;
-    files.retain(|file| !file.deleted);
-    Ok(files)
-}
-
-/// The photos of the call's persona that are set aside: blurred, like a better one, or by the user.
-#[boxed::boxed]
-pub(crate) async fn set_aside(call: &Call) -> Result<BTreeSet<MediaId>, ApiError> {
-    let mut aside = BTreeSet::new();
-    for Typed { id, text: group, .. } in call.documents::<PhotoGroup>().await? {
-        let view = groups::view(id, &group, &files_of(call, &group).await?);
-        aside.extend(view.into_iter().flat_map(|view| view.aside).map(|(photo, _)| photo));
-    }
-    Ok(aside)
-}
+use crate::photo_groups::{self, files_of};
 
 /// A group that a command changes.
 struct Open {
@@ -69,8 +52,8 @@ impl Open {
     async fn load(call: &Call, id: DocumentId) -> Result<Self, ApiError> {
         let group = call.engine.document::<PhotoGroup>(id).await?.ok_or(Reject::NotFound)?.text;
         let call = call.for_persona(group.persona).await?;
-        let files = described(&call.engine, group.persona, files_of(&call, &group).await?).await?;
-        let view = groups::view(id, &group, &files).ok_or(Reject::NotFound)?;
+        let files = described(&call.engine, group.persona, files_of(&call.engine, &group).await?).await?;
+        let view = photo_groups::view(id, &group, &files).ok_or(Reject::NotFound)?;
         Ok(Self { call, group, view, files, undo: Vec::new() })
     }
 
@@ -112,9 +95,15 @@ impl Open {
 async fn list_photo_groups(call: &Call, command: ListPhotoGroups) -> Result<Vec<PhotoGroupView>, ApiError> {
     let call = &call.for_persona(command.persona.or(call.persona())).await?;
     let mut views = Vec::new();
-    for Typed { id, text: group, .. } in call.documents::<PhotoGroup>().await? {
-        if group.line.is_empty() {
-            views.extend(groups::view(id, &group, &files_of(call, &group).await?));
+    let mut all = call.documents::<PhotoGroup>().await?;
+    // a member who had only the later photos of a colleague's group made a second one, which has nothing of its own
+    all.sort_by_key(|group| (group.text.line.is_empty(), Reverse(group.text.shots.len())));
+    let mut seen = BTreeSet::new();
+    for Typed { id, text: group, .. } in all {
+        let seen_before = seen.len();
+        seen.extend(group.shots.iter().map(|shot| (group.persona, shot.file)));
+        if group.line.is_empty() && seen.len() > seen_before {
+            views.extend(photo_groups::view(id, &group, &files_of(&call.engine, &group).await?));
         }
     }
     views.sort_by_key(|view| Reverse(view.taken));

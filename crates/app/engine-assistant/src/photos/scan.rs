@@ -1,6 +1,7 @@
 //! Finds and reads the photos in a folder that a sync client fills. It never writes there, and never opens a placeholder, which
 //! would download it.
 
+use std::collections::BTreeSet;
 use std::fs::{self, File, Metadata};
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -12,6 +13,9 @@ use engine_core::texts::Texts;
 use crate::ai::bad_request;
 
 const ENTRIES_MAX: usize = 20_000;
+const SKIPPED_NAMED_MAX: usize = 20;
+/// What phones and file managers put beside photos.
+const SIDECARS: &[&str] = &["aae", "xmp", "db", "ini"];
 const PHOTOS: &[&str] = &["jpg", "jpeg", "jfif", "png", "webp", "heic", "heif", "hif", "avif"];
 const VIDEOS: &[&str] = &["mov", "mp4", "m4v", "webm", "mkv", "3gp"];
 /// What follows a photo's name while it is in the cloud (iCloud, Nextcloud) or on its way (Syncthing, browsers, Resilio).
@@ -33,6 +37,8 @@ pub(super) struct Listing {
     pub placeholders: Vec<Found>,
     pub unfinished: usize,
     pub videos: usize,
+    /// The first names of the files that aren't photos.
+    pub skipped: BTreeSet<String>,
     /// Everything that was looked at.
     pub entries: usize,
 }
@@ -44,7 +50,7 @@ impl Listing {
         let about = fs::metadata(path).ok().filter(|_| path.is_absolute()).ok_or_else(missing)?;
         if !about.is_dir() {
             match VIDEOS.contains(&split(&path.to_string_lossy().to_lowercase()).1) {
-                true => self.videos += 1,
+                true => self.skip(path, true),
                 false => self.add_photo(path.to_owned(), &about),
             }
             return Ok(());
@@ -66,14 +72,24 @@ impl Listing {
                     continue;
                 } else if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
                     folders.push(entry.path());
+                } else if SIDECARS.contains(&ending) {
+                    continue;
                 } else if !PHOTOS.contains(&ending) {
-                    self.videos += usize::from(VIDEOS.contains(&ending));
+                    self.skip(&entry.path(), VIDEOS.contains(&ending));
                 } else if let Ok(about) = entry.metadata() {
                     self.add_photo(entry.path(), &about);
                 }
             }
         }
         Ok(())
+    }
+
+    fn skip(&mut self, path: &Path, is_video: bool) {
+        self.videos += usize::from(is_video);
+        self.skipped.insert(path.file_name().unwrap_or_default().to_string_lossy().into_owned());
+        if self.skipped.len() > SKIPPED_NAMED_MAX {
+            self.skipped.pop_last();
+        }
     }
 
     fn add_photo(&mut self, path: PathBuf, about: &Metadata) {

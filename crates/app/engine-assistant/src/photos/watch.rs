@@ -23,7 +23,8 @@ use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use super::add::{check_right, commit, read_files};
+use super::add::{check_right, read_files};
+use super::commit::commit;
 use super::scan::{Found, Listing};
 use crate::ai::bad_request;
 use crate::ai::week_plan::persona_of;
@@ -152,7 +153,7 @@ async fn check(call: &Call, persona: PersonaId, settled_only: bool) -> Result<Ph
         change(engine, keep).await?;
         engine.announce(&[Tag::Uploads], Origin::Scheduler);
     }
-    if result.as_ref().is_ok_and(|reply| !reply.undo.is_empty()) {
+    if result.as_ref().is_ok_and(|reply| reply.added + reply.known > 0) {
         engine.announce(&[Tag::Media, Tag::Documents], Origin::Scheduler);
     }
     result
@@ -167,13 +168,15 @@ async fn add_new(
     let (engine, mut reply) = (&*call.engine, PhotosAdded::default());
     check_right(engine).await?;
     let running = engine.transfers.begin(caller(persona));
-    let Listing { mut photos, mut placeholders, unfinished, videos, entries } =
+    let Listing { mut photos, mut placeholders, unfinished, videos, skipped, entries } =
         list(engine, &watched.status.folder).await?;
     for files in [&mut photos, &mut placeholders] {
         files.retain(|file| !watched.seen.contains(&identity(file)));
     }
     photos.sort_by(|one, other| (one.modified, &one.path).cmp(&(other.modified, &other.path)));
     (reply.waiting, reply.videos, watched.entries) = (unfinished + placeholders.len(), videos, entries);
+    reply.skipped = skipped.into_iter().collect();
+    watched.status.skipped.clone_from(&reply.skipped);
 
     let decoders = if photos.is_empty() { imaging::Decoders::default() } else { images::decoders(engine) };
     let refused = BTreeMap::from_iter(std::mem::take(&mut watched.refused));

@@ -1,5 +1,6 @@
 //! Reads the events of an iCalendar file (RFC 5545). Private events, attendees and organisers are left out.
 
+pub(crate) mod own_zone;
 mod rule;
 mod series;
 mod syntax;
@@ -15,7 +16,8 @@ use jiff::tz::TimeZone;
 use sha2::{Digest as _, Sha256};
 
 use self::rule::Budget;
-use self::series::Reader;
+pub(crate) use self::series::{NIGHT_END, last_day};
+use self::series::{Reader, is_private};
 use self::syntax::Component;
 pub use self::zones::likely_zone;
 use self::zones::{Zone, Zones};
@@ -54,6 +56,14 @@ pub struct Reading {
     pub ids: BTreeSet<String>,
     /// The ids of the events whose dates can't be read.
     pub unreadable: BTreeSet<String>,
+    /// Their titles.
+    pub unreadable_titles: BTreeSet<String>,
+    /// The titles of the events that name another time zone than the reading's.
+    pub converted_titles: BTreeSet<String>,
+    /// How many events were left out because they are private.
+    pub private: usize,
+    /// The `UID`s only count the events, so one may mean another event next time.
+    pub(crate) has_numbered_ids: bool,
 }
 
 /// Gives days and times in `zone`. Blocks.
@@ -75,10 +85,22 @@ pub fn read(bytes: &[u8], zone: &TimeZone, today: Date) -> Result<Reading, Unrea
     let floating = zones.get(calendar.value("X-WR-TIMEZONE")).unwrap_or_else(|| shown.clone());
     let reader = Reader { zones, budget: &budget, shown, floating, from, to };
     let (groups, mut events, mut unreadable) = (by_id(&calendar), Vec::new(), BTreeSet::new());
+    let mut unreadable_titles = BTreeSet::new();
+    let mut converted_titles = BTreeSet::new();
     for (id, parts) in &groups {
+        let public = parts.iter().filter(|part| !is_private(part));
+        let main = public.max_by_key(|part| part.get("RECURRENCE-ID").is_none());
+        let title = main.map(|main| line(main, "SUMMARY"));
         match reader.occurrences(parts) {
-            Some(found) => events.extend(event(id, parts, found)),
-            None => unreadable.extend([id.clone()]),
+            Some(found) => {
+                let is_converted = !found.is_empty() && main.is_some_and(|main| reader.is_converted(main));
+                converted_titles.extend(title.filter(|_| is_converted));
+                events.extend(event(id, parts, found));
+            }
+            None => {
+                unreadable.insert(id.clone());
+                unreadable_titles.extend(title);
+            }
         }
         budget.spend(0).ok_or(Unreadable::TooManyEvents)?;
     }
@@ -92,7 +114,18 @@ pub fn read(bytes: &[u8], zone: &TimeZone, today: Date) -> Result<Reading, Unrea
             !event.times.is_empty()
         });
         if EventCalendar::bytes(&events) <= EVENT_BYTES_MAX {
-            return Ok(Reading { name, from, until, events, ids: groups.into_keys().collect(), unreadable });
+            return Ok(Reading {
+                name,
+                from,
+                until,
+                events,
+                unreadable,
+                unreadable_titles,
+                converted_titles,
+                private: groups.values().filter(|parts| parts.iter().all(|part| is_private(part))).count(),
+                has_numbered_ids: has_numbered_ids(&calendar),
+                ids: groups.into_keys().collect(),
+            });
         }
     }
     Err(Unreadable::TooManyEvents)
@@ -115,11 +148,28 @@ fn by_id<'a>(calendar: &'a Component<'a>) -> BTreeMap<String, Vec<&'a Component<
         for part in parts {
             let key =
                 if is_shared || uid.is_empty() { [part.value("SUMMARY"), part.value("DTSTART")] } else { [uid, ""] };
-            let hash = Sha256::digest(key.concat()).iter().take(8).fold(0, |hash, byte| (hash << 8) | u64::from(*byte));
-            groups.entry(format!("{hash:016x}")).or_default().push(part);
+            groups.entry(hashed(&key.concat())).or_default().push(part);
         }
     }
     groups
+}
+
+pub(crate) fn hashed(key: &str) -> String {
+    let hash = Sha256::digest(key).iter().take(8).fold(0, |hash, byte| (hash << 8) | u64::from(*byte));
+    format!("{hash:016x}")
+}
+
+/// Whether the `UID`s differ only in their digits, and each has a number that is no higher than the count of events.
+fn has_numbered_ids(calendar: &Component<'_>) -> bool {
+    let events = calendar.children.iter().filter(|child| child.is("VEVENT"));
+    let uids: BTreeSet<&str> = events.map(|event| event.value("UID")).collect();
+    let patterns: BTreeSet<String> = uids.iter().map(|uid| uid.replace(|c: char| c.is_ascii_digit(), "")).collect();
+    let has_position = |uid: &&str| {
+        // one random `UID` has small numbers too, but between letters
+        let is_gap = |c: char| if uids.len() == 1 { !c.is_ascii_alphanumeric() } else { !c.is_ascii_digit() };
+        uid.split(is_gap).any(|digits| digits.parse::<usize>().is_ok_and(|number| number <= uids.len()))
+    };
+    patterns.len() == 1 && uids.iter().all(has_position)
 }
 
 fn line(component: &Component<'_>, name: &'static str) -> String {

@@ -11,7 +11,12 @@ use super::syntax::Component;
 use super::zones::{Moment, Zone, Zones, end_of};
 
 /// A party that ends by this hour doesn't take up the next day.
-const NIGHT_END: Time = Time::constant(6, 0, 0, 0);
+pub(crate) const NIGHT_END: Time = Time::constant(6, 0, 0, 0);
+
+/// Of an event that ends then.
+pub(crate) fn last_day(end: DateTime) -> Option<Date> {
+    if end.time() <= NIGHT_END { end.date().yesterday().ok() } else { Some(end.date()) }
+}
 
 #[derive(Debug)]
 pub(super) struct Reader<'a> {
@@ -69,8 +74,12 @@ fn is_cancelled(event: &Component<'_>) -> bool {
     event.has("STATUS", "CANCELLED") || event.value("SUMMARY").starts_with("Canceled: ")
 }
 
+pub(super) fn is_private(event: &Component<'_>) -> bool {
+    event.has("CLASS", "PRIVATE") || event.has("CLASS", "CONFIDENTIAL")
+}
+
 fn is_left_out(event: &Component<'_>) -> bool {
-    is_cancelled(event) || event.has("CLASS", "PRIVATE") || event.has("CLASS", "CONFIDENTIAL")
+    is_cancelled(event) || is_private(event)
 }
 
 impl Reader<'_> {
@@ -90,11 +99,20 @@ impl Reader<'_> {
         Some(Timing { start: start.local, length, is_all_day: start.is_date || is_marked, zone })
     }
 
+    /// Whether it names a zone in which it starts at another hour than in the result.
+    pub fn is_converted(&self, event: &Component<'_>) -> bool {
+        let names_zone = event.get("DTSTART").is_some_and(|start| start.parameter("TZID").is_some());
+        let timing = self.timing(event).filter(|timing| names_zone && !timing.is_all_day);
+        timing.is_some_and(|timing| {
+            timing.zone.instant(timing.start).is_some_and(|at| self.shown.local(at) != timing.start)
+        })
+    }
+
     /// `None` outside the days that are read.
     fn time(&self, timing: &Timing, start: DateTime, length: SignedDuration) -> Option<EventTime> {
         let shown = |at| if timing.is_all_day { Some(at) } else { Some(self.shown.local(timing.zone.instant(at)?)) };
         let (start, end) = (shown(start)?, shown(start.checked_add(length).ok()?)?);
-        let last = if end.time() <= NIGHT_END { end.date().yesterday().ok()? } else { end.date() };
+        let last = last_day(end)?;
         let mut time = EventTime::default();
         (time.day, time.last_day) = (start.date(), (last > start.date()).then_some(last));
         if !timing.is_all_day {

@@ -11,7 +11,7 @@ use jiff::tz::{Offset, TimeZone};
 use super::rule::{Budget, Rule};
 use super::syntax::{Component, Property, unescape};
 
-const WINDOWS: &str = include_str!("../../data/windows-zones.tsv");
+pub(super) const WINDOWS: &str = include_str!("../../data/windows-zones.tsv");
 /// Outlook's rules start in 1601.
 const FIRST_YEAR: i16 = 2000;
 const LOOKUP_COST: u64 = 5_000;

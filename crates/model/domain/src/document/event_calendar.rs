@@ -66,7 +66,7 @@ pub struct EventTime {
     pub place: Option<String>,
 }
 
-/// An occurrence that was moved or cancelled.
+/// An occurrence that was moved, cancelled or renamed. If it was renamed, `from` and `to` differ only in their titles.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]

@@ -159,7 +159,7 @@ impl Planner {
         let in_use = photos::in_use(&self.posts, &self.history, self.around, &Vec::from_iter(places));
         let usable = photos::usable(&self.call, &self.website, in_use).await?;
         week.photos = photos::numbered(&usable);
-        let offered = photos::offered(&usable, &week.photos, &crate::photos::set_aside(&self.call).await?);
+        let offered = photos::offered(&usable, &week.photos, &crate::photo_groups::set_aside(&self.call).await?);
         Ok(Gathered { week, offered })
     }
 
