@@ -54,6 +54,7 @@ guest-mailed = { $name } bekam { $when } eine Mail
 guest-opened = { $when } geöffnet
 guest-not-opened = noch nicht geöffnet
 guest-without-link = { $name } kann nicht antworten: Der Link wurde zurückgenommen.
+guest-without-email = { $name } kann nicht gefragt werden: Dieser Server versendet keine Mails. Nehmen Sie den Gast aus der Kette und nutzen Sie „An Kunden senden“.
 ask-again = Noch einmal senden
 said-asked-again = { $name } bekommt noch eine Mail
 revoke-link = Link von { $name } zurücknehmen

@@ -42,4 +42,5 @@ wrong-flow = Nur der Authorization Code Flow wird unterstützt.
 no-pkce = Die Anmeldung ist nicht durch PKCE mit S256 geschützt.
 no-state = Die Anmeldung hat keinen gültigen Parameter state.
 register-without-email = Dieser Server verschickt keine E-Mails. Bitten Sie seinen Betreiber, ein Konto für Sie anzulegen.
+accounts-without-email = Kein Konto, oder Passwort vergessen? Dieser Server verschickt keine E-Mails. Fragen Sie daher seinen Betreiber.
 reset-without-email = Dieser Server verschickt keine E-Mails. Bitten Sie seinen Betreiber um ein neues Passwort.

@@ -70,6 +70,8 @@ guest-opened = opened { $when }
 guest-not-opened = not opened yet
 # $name (String)
 guest-without-link = { $name } can’t respond: their link was revoked.
+# $name (String)
+guest-without-email = { $name } can’t be asked: this server doesn’t send email. Take them out of the chain and use Send to client.
 ask-again = Send again
 # $name (String)
 said-asked-again = Sending { $name } another email

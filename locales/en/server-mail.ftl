@@ -35,7 +35,7 @@ invitation-subject =
 # $inviter (String), $organisation (String)
 invitation-from = { $inviter } has invited you to join "{ $organisation }" on Sendoff. { invitation-steps }
 invitation = You've been invited to join a team on Sendoff. { invitation-steps }
-invitation-steps = Open this link on a computer with Sendoff installed, or choose "Join an organisation" in Sendoff and paste it:
+invitation-steps = Open this link on your phone or computer:
 invitation-for-anyone = The link is valid for a week and works once, for anyone who has it, so don't share it. If you weren't expecting this, ignore this email.
 invitation-for-you = The link is valid for a week, for this email address only. If you weren't expecting this, ignore this email.
 review-subject = Posts are waiting for your approval
@@ -101,4 +101,4 @@ session-ended-subject = One of your devices was signed out of Sendoff
 session-ended = One of your sessions appeared to be copied, so we ended it. This can happen when a computer is restored from a backup.
 session-ended-advice = Sign in again on that device. If you don't know why this happened, change your password.
 # $inviter (String), $organisation (String)
-branded-invitation = { $inviter } has invited you to join "{ $organisation }". Open this link on a computer with your team's desktop app, or choose "Join an organisation" in the app and paste it:
+branded-invitation = { $inviter } has invited you to join "{ $organisation }". Open this link on your phone or computer:

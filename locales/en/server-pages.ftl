@@ -23,7 +23,31 @@ join-copy-code =
         [true] The app didn't open? Ask your team how to install it, or copy this code and choose "Join an organisation" in the app:
        *[false] Sendoff didn't open? Install it first, or copy this code and choose "Join an organisation" in Sendoff:
     }
-join-copy-link = Copy the link from the email, then choose "Join an organisation" in the app.
+join-copy-link = Copy the invitation link, then choose "Join an organisation" in the app.
+join-in-browser = Join in this browser
+join-in-browser-hint = Approve posts and see the schedule, on a phone or a computer. There is nothing to install.
+join-with-app = To write posts, use the desktop app
+# $organisation (String)
+join-named = Join { $organisation }
+# $email (String)
+join-sent-to = This invitation is for { $email }.
+# $name (String)
+join-signed-in-as = You're signed in as { $name }.
+join-other-account = Use another account
+join-link = Invitation link
+join-go = Join
+join-invalid = This invitation is no longer valid. Ask for a new one.
+join-not-a-link = This isn't an invitation link. Copy the whole link and try again.
+join-other-address = This invitation was sent to a different email address. If you use single sign-on, ask for an invitation that works for anyone with the link.
+join-inviter-gone = The person who invited you can no longer invite members. Ask for a new invitation.
+home-title = Team server
+home-what = Teams plan and approve their social media posts here.
+home-invited = I have an invitation
+# $server (String)
+home-app = In Sendoff, open Settings → Team, choose "Sign in to a server" and enter { $server }.
+home-api = REST API reference
+guests-without-email = This server doesn't send email, so guests can't get the code that they need. Use Send to client instead.
+code-without-email = This server doesn't send email, so it can't send you a code. Ask the team to send you the post another way.
 connect-title = Connect your account
 connect-copy-url = Sendoff didn't open? Copy this page's URL from the address bar and paste it into Sendoff.
 connect-start = This page finishes connecting a social media account. Start in Sendoff, under Accounts.

@@ -51,4 +51,5 @@ wrong-flow = Only the authorization code flow is supported.
 no-pkce = The sign-in is not protected by PKCE with S256.
 no-state = The sign-in has no valid state parameter.
 register-without-email = This server doesn't send email. Ask your server administrator for an account.
+accounts-without-email = No account, or forgot your password? This server doesn't send email, so ask its administrator.
 reset-without-email = This server doesn't send email. Ask your server administrator to reset your password.

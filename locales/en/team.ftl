@@ -226,6 +226,12 @@ said-invited = Invitation sent to { $email }
 # $email (String)
 hand-over = Send this link to { $email }
 hand-over-what = This server doesn’t send email. The link is valid for 7 days and won’t be shown again.
+hand-over-account = They also need an account. If they have none, your server administrator creates it with this command:
+invite-link-what = This server doesn’t send email, so you’ll get a link to pass on. It’s valid for 7 days.
+invite-link-go = Create link
+invite-link-again = New link
+guest-needs-email = Guests confirm who they are with an emailed code, and this server doesn’t send email. Use Send to client instead: your client gets a page and needs no account.
+no-email = This server doesn’t send email. Invitations are links that you pass on, nobody is emailed about approvals, and guests can’t review posts.
 # $when (String)
 expires = expires { $when }
 expired = expired

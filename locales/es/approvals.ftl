@@ -46,6 +46,7 @@ guest-mailed = Se envió un correo a { $name } { $when }
 guest-opened = abierto { $when }
 guest-not-opened = aún sin abrir
 guest-without-link = { $name } no puede responder: su enlace se revocó.
+guest-without-email = No se puede consultar a { $name }: este servidor no envía correos. Quita al invitado de la cadena y usa «Enviar al cliente».
 ask-again = Reenviar
 said-asked-again = Enviando otro correo a { $name }
 revoke-link = Revocar el enlace de { $name }

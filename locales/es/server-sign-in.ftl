@@ -42,4 +42,5 @@ wrong-flow = Solo se admite el flujo de código de autorización.
 no-pkce = El inicio de sesión no está protegido por PKCE con S256.
 no-state = El inicio de sesión no tiene un parámetro state válido.
 register-without-email = Este servidor no envía correos. Pide una cuenta a su administrador.
+accounts-without-email = ¿No tienes cuenta u olvidaste tu contraseña? Este servidor no envía correos: consulta a su administrador.
 reset-without-email = Este servidor no envía correos. Pide a su administrador que restablezca tu contraseña.

@@ -42,6 +42,7 @@ guest-mailed = E-mail envoyé à { $name } ({ $when })
 guest-opened = ouvert ({ $when })
 guest-not-opened = pas encore ouvert
 guest-without-link = { $name } ne peut pas répondre : son lien a été révoqué.
+guest-without-email = Impossible de solliciter { $name } : ce serveur n’envoie pas d’e-mails. Retirez cette personne du circuit et utilisez « Envoyer au client ».
 ask-again = Renvoyer
 said-asked-again = Envoi d’un nouvel e-mail à { $name }
 revoke-link = Révoquer le lien envoyé à { $name }

@@ -27,7 +27,7 @@ invitation-subject =
     }
 invitation-from = { $inviter } vous invite à rejoindre « { $organisation } » sur Sendoff. { invitation-steps }
 invitation = Une équipe vous invite à la rejoindre sur Sendoff. { invitation-steps }
-invitation-steps = Ouvrez ce lien sur un ordinateur où Sendoff est installé, ou choisissez « Rejoindre une organisation » dans Sendoff et collez-le :
+invitation-steps = Ouvrez ce lien sur votre téléphone ou votre ordinateur :
 invitation-for-anyone = Ce lien à usage unique est valable une semaine. Quiconque le détient peut l’utiliser : ne le partagez pas. Si vous n’attendiez pas cet e-mail, ignorez-le.
 invitation-for-you = Le lien est valable une semaine, pour cette adresse uniquement. Si vous n’attendiez pas cet e-mail, ignorez-le.
 review-subject = Des posts attendent votre approbation
@@ -86,4 +86,4 @@ deletion-advice = Pour la conserver ou l’exporter, ouvrez-la dans l’applicat
 session-ended-subject = Un de vos appareils a été déconnecté de Sendoff
 session-ended = Une de vos sessions semblait avoir été copiée : nous y avons mis fin. Cela peut arriver quand un ordinateur est restauré à partir d’une sauvegarde.
 session-ended-advice = Reconnectez-vous sur cet appareil. Si vous ignorez la cause de l’incident, changez de mot de passe.
-branded-invitation = { $inviter } vous invite à rejoindre « { $organisation } ». Ouvrez ce lien sur un ordinateur doté de l’application de votre équipe, ou choisissez « Rejoindre une organisation » dans l’application et collez-le :
+branded-invitation = { $inviter } vous invite à rejoindre « { $organisation } ». Ouvrez ce lien sur votre téléphone ou votre ordinateur :

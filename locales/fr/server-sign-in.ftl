@@ -42,4 +42,5 @@ wrong-flow = Seul le flux par code d’autorisation est pris en charge.
 no-pkce = La connexion n’est pas protégée par PKCE avec S256.
 no-state = La connexion n’a pas de paramètre state valide.
 register-without-email = Ce serveur n’envoie pas d’e-mails. Demandez un compte à son administrateur.
+accounts-without-email = Pas de compte, ou mot de passe oublié ? Ce serveur n’envoie pas d’e-mails : adressez-vous à son administrateur.
 reset-without-email = Ce serveur n’envoie pas d’e-mails. Demandez à son administrateur de réinitialiser votre mot de passe.

@@ -42,6 +42,7 @@ guest-mailed = E-mail enviado a { $name } { $when }
 guest-opened = aberto { $when }
 guest-not-opened = ainda não aberto
 guest-without-link = { $name } não pode responder: o link foi revogado.
+guest-without-email = Não é possível consultar { $name }: este servidor não envia e-mails. Tire o convidado do fluxo e use “Enviar ao cliente”.
 ask-again = Reenviar
 said-asked-again = Enviando outro e-mail a { $name }
 revoke-link = Revogar o link de { $name }

@@ -27,7 +27,7 @@ invitation-subject =
     }
 invitation-from = { $inviter } convidou você para participar de “{ $organisation }” no Sendoff. { invitation-steps }
 invitation = Você recebeu um convite para uma equipe no Sendoff. { invitation-steps }
-invitation-steps = Abra este link em um computador com o Sendoff instalado, ou escolha “Participar de uma organização” no Sendoff e cole-o:
+invitation-steps = Abra este link no celular ou no computador:
 invitation-for-anyone = O link vale por uma semana e funciona uma vez, para qualquer pessoa, então não o compartilhe. Se você não esperava este e-mail, ignore-o.
 invitation-for-you = O link vale por uma semana, só para este endereço. Se você não esperava este e-mail, ignore-o.
 review-subject = Há posts aguardando sua aprovação
@@ -86,4 +86,4 @@ deletion-advice = Para mantê-la ou exportá-la antes, abra a organização no a
 session-ended-subject = Um dos seus dispositivos foi desconectado do Sendoff
 session-ended = Uma das suas sessões parecia ter sido copiada, por isso a encerramos. Isso pode acontecer quando um computador é restaurado de um backup.
 session-ended-advice = Entre de novo nesse dispositivo. Se não souber por que isso aconteceu, troque sua senha.
-branded-invitation = { $inviter } convidou você para participar de “{ $organisation }”. Abra este link em um computador com o app da sua equipe, ou escolha “Participar de uma organização” no app e cole-o:
+branded-invitation = { $inviter } convidou você para participar de “{ $organisation }”. Abra este link no celular ou no computador:

@@ -18,7 +18,27 @@ join-copy-code =
         [true] O app não abriu? Pergunte à sua equipe como instalá-lo, ou copie este código e escolha “Participar de uma organização” no app:
        *[false] O Sendoff não abriu? Instale-o primeiro, ou copie este código e escolha “Participar de uma organização” no Sendoff:
     }
-join-copy-link = Copie o link do e-mail e escolha “Participar de uma organização” no app.
+join-copy-link = Copie o link do convite e escolha “Participar de uma organização” no app.
+join-in-browser = Participar neste navegador
+join-in-browser-hint = Aprove posts e veja a agenda, no celular ou no computador. Não é preciso instalar nada.
+join-with-app = Para escrever, use o app para computador
+join-named = Participar de { $organisation }
+join-sent-to = Este convite é para { $email }.
+join-signed-in-as = Você entrou como { $name }.
+join-other-account = Usar outra conta
+join-link = Link do convite
+join-go = Participar
+join-invalid = Este convite não é mais válido. Peça um novo.
+join-not-a-link = Este não é um link de convite. Copie o link completo e tente de novo.
+join-other-address = Este convite foi enviado para outro endereço de e-mail. Se você usa login único, peça um convite que valha para qualquer pessoa com o link.
+join-inviter-gone = Quem convidou você não pode mais convidar membros. Peça um novo convite.
+home-title = Servidor de equipe
+home-what = Aqui as equipes planejam e aprovam seus posts para redes sociais.
+home-invited = Tenho um convite
+home-app = No Sendoff, acesse Configurações → Equipe, escolha “Entrar em um servidor” e digite { $server }.
+home-api = Referência da API REST
+guests-without-email = Este servidor não envia e-mails, então os convidados não recebem o código. Use “Enviar ao cliente”.
+code-without-email = Este servidor não envia e-mails, então não pode enviar um código. Peça à equipe que envie o post de outra forma.
 connect-title = Conecte sua conta
 connect-copy-url = O Sendoff não abriu? Copie a URL desta página na barra de endereços e cole no Sendoff.
 connect-start = Esta página conclui a conexão de uma conta de rede social. Comece no Sendoff, em Contas.

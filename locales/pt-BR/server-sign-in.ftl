@@ -42,4 +42,5 @@ wrong-flow = Só o fluxo de código de autorização é aceito.
 no-pkce = O login não está protegido por PKCE com S256.
 no-state = O login não tem um parâmetro state válido.
 register-without-email = Este servidor não envia e-mails. Peça uma conta ao administrador do servidor.
+accounts-without-email = Não tem conta ou esqueceu a senha? Este servidor não envia e-mails, então fale com o administrador.
 reset-without-email = Este servidor não envia e-mails. Peça ao administrador do servidor que redefina sua senha.

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use contract::ApiError;
 use contract::guests::{
-    AddGuest, AskGuest, AuditLine, AuditPage, AuditRange, ExportAudit, ExportedAudit, Guest, GuestLink, GuestLinks,
-    ListAudit, ListGuestLinks, ListGuests, RevokeGuestLink,
+    AddGuest, AskGuest, AuditLine, AuditPage, AuditRange, ExportAudit, ExportedAudit, GetServerEmail, Guest, GuestLink,
+    GuestLinks, ListAudit, ListGuestLinks, ListGuests, RevokeGuestLink, ServerEmail,
 };
 use domain::id::{PersonId, PostId};
 use domain::team::{self, Right};
@@ -32,6 +32,12 @@ async fn add_guest(call: &Call, command: AddGuest) -> Result<Guest, ApiError> {
     // they are a member there now: the list here shows them after the next exchange
     team.wake.notify_one();
     Ok(Guest { person: added.person, email: added.email })
+}
+
+#[handler]
+async fn get_server_email(call: &Call, _: GetServerEmail) -> Result<ServerEmail, ApiError> {
+    let server = &call.engine.require_team()?.link.server;
+    server.json(None, "GET", "/v1/meta", None).await.map_err(|error| failure(&error))
 }
 
 #[handler]

@@ -19,6 +19,18 @@ pub struct AddGuest {
     pub personas: Option<Vec<PersonaId>>,
 }
 
+/// Whether the organisation's server sends email. Without it, invitations are links to pass on and guests are refused.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct GetServerEmail {}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ServerEmail {
+    /// `None` if the server is too old to say.
+    pub sends_email: Option<bool>,
+}
+
 /// The guests and their email addresses. For those who manage members.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -40,7 +52,8 @@ pub struct ListGuestLinks {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GuestLinks {
     pub links: Vec<GuestLink>,
-    /// Guests whose word is needed and whose link was taken back, with their names: only [`AskGuest`] gets them another.
+    /// Guests whose word is needed and whose link was taken back, with their names: only [`AskGuest`] gets them another. On a
+    /// server without email, also those who never got one.
     pub taken_back: Vec<(PersonId, String)>,
 }
 

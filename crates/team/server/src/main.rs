@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use clap::Parser;
 use server::clock::SystemClock;
-use server::config::{AuditCommand, Command, Settings};
-use server::operator;
-use server::plans;
+use server::config::{AuditCommand, Command, Config, PersonCommand, Settings};
+use server::plans::operator::PlanCommand;
 use server::server::Server;
 use server::verify::{self, Wanted};
+use server::{database, keys, operator, plans};
 use tokio::signal;
 use tracing_subscriber::EnvFilter;
 
@@ -56,10 +56,15 @@ async fn run(settings: Settings) -> ExitCode {
         let ran = async { server::machine::command::run(settings, arguments, Box::pin(Stop::new()?.told())).await };
         return done("machine", ran.await.map_err(|error| format!("{error:#}")));
     }
-    let config = match settings.with_file().and_then(Settings::check) {
+    let settings = settings.with_file();
+    let names_data = settings.as_ref().is_ok_and(|settings| settings.data.is_some());
+    let config = match settings.and_then(Settings::check) {
         Ok(config) => config,
         Err(refused) => return refuse(&refused.to_string()),
     };
+    if let Err(problem) = check_data_folder(command.as_ref(), &config, names_data) {
+        return done("command failed", Err(problem));
+    }
     match command {
         None | Some(Command::Machine(_)) => {}
         Some(Command::Backup { to, without_key }) => {
@@ -112,6 +117,27 @@ async fn run(settings: Settings) -> ExitCode {
     );
     server.serve(stop.told()).await;
     ExitCode::SUCCESS
+}
+
+/// These commands can run before the first start. Without `--data`, they would set up a folder that no server uses.
+fn check_data_folder(command: Option<&Command>, config: &Config, is_named: bool) -> Result<(), String> {
+    let may_set_up =
+        matches!(command, Some(Command::Person(PersonCommand::Add { .. }) | Command::Plan(PlanCommand::Apply { .. })));
+    let uses_folder = config.database_url.is_none() || config.key_file.is_none();
+    if !may_set_up || !uses_folder {
+        return Ok(());
+    }
+    let folder = config.data.display();
+    let is_set_up = [database::FILE, keys::FILE].iter().any(|file| config.data.join(file).exists());
+    match (is_set_up, is_named) {
+        (true, true) => {}
+        (true, false) => eprintln!("Using the data folder {folder}. If your server uses another, pass it with --data."),
+        (false, true) => eprintln!("Setting up a new data folder in {folder}. Start the server with the same --data."),
+        (false, false) => {
+            return Err(format!("no server has run in {folder}: pass your server's data folder with --data"));
+        }
+    }
+    Ok(())
 }
 
 fn done(what_not: &str, done: Result<(), impl std::fmt::Display>) -> ExitCode {

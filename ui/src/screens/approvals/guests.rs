@@ -10,6 +10,7 @@ use yew::prelude::*;
 use crate::backend::use_query;
 use crate::components::{Button, Glyph, Icon, IconButton};
 use crate::frame::context::use_frame;
+use crate::screens::team::email::use_lacks_email;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -25,19 +26,21 @@ pub fn GuestLinks(props: &Props) -> Html {
     let t = &texts.approvals;
     let post = props.post;
     let sent = use_query(ListGuestLinks { post }).data.unwrap_or_default();
-    if sent.links.is_empty() && sent.taken_back.is_empty() {
+    let has_guests = !sent.links.is_empty() || !sent.taken_back.is_empty();
+    let lacks_email = use_lacks_email(has_guests);
+    if !has_guests {
         return Html::default();
     }
     let again = |person: PersonId, name: &str| {
         let (toaster, said) = (toaster.clone(), t.said_asked_again(name));
         let onclick = move |_: MouseEvent| toaster.run(AskGuest { post, person }, said.clone());
-        html! { <Button {onclick}>{ t.ask_again() }</Button> }
+        html! { if !lacks_email { <Button {onclick}>{ t.ask_again() }</Button> } }
     };
     let without = sent.taken_back.iter().map(|(person, name)| {
         html! {
             <li key={person.to_string()} class="guest-link">
                 <Glyph icon={Icon::Warning} />
-                <span class="grow sm"><bdi>{ t.guest_without_link(name) }</bdi></span>
+                <span class="grow sm"><bdi>{ if lacks_email { t.guest_without_email(name) } else { t.guest_without_link(name) } }</bdi></span>
                 { again(*person, name) }
             </li>
         }

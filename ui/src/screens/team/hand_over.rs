@@ -31,6 +31,10 @@ pub fn HandOver(props: &Props) -> Html {
             <div class="stack">
                 <p>{ what }</p>
                 <p class="mono path">{ &props.link }</p>
+                if !is_pairing_code(&props.link) {
+                    <p class="sm muted">{ t.hand_over_account() }</p>
+                    <p class="sm mono path">{ format!("sendoff-server --data FOLDER person add {} --name NAME", props.email) }</p>
+                }
             </div>
         </Dialog>
     }

@@ -9,11 +9,12 @@ use ui_state::screens::team::invitations::again;
 use yew::prelude::*;
 
 use super::devices::{Absent, is_offline};
+use super::email::use_lacks_email;
 use super::hand_over::HandOver;
 use super::prove::Prove;
 use super::roles::role_name;
 use crate::backend::{call, use_action, use_query};
-use crate::components::{Button, Icon, IconButton, Section, Skeleton, view};
+use crate::components::{Button, Icon, IconButton, Notice, Section, Skeleton, view};
 use crate::frame::context::use_frame;
 
 #[derive(Properties, PartialEq)]
@@ -27,6 +28,7 @@ pub fn Invitations(props: &Props) -> Html {
     let (texts, _, _) = use_frame();
     let t = &texts.team;
     let invitations = use_query(ListInvitations {});
+    let lacks_email = use_lacks_email(true);
     // kept here: the server makes a new invitation of one that is sent again, and the row of the old one goes
     let renewed = use_state_eq(|| None::<Invitation>);
     let on_link = {
@@ -44,14 +46,17 @@ pub fn Invitations(props: &Props) -> Html {
             }
             html! {
                 <ul class="card list invitations">
-                    { for list.iter().map(|invitation| html! { <Row key={invitation.id.to_string()} invitation={invitation.clone()} own={props.own.clone()} on_link={on_link.clone()} /> }) }
+                    { for list.iter().map(|invitation| html! { <Row key={invitation.id.to_string()} invitation={invitation.clone()} own={props.own.clone()} {lacks_email} on_link={on_link.clone()} /> }) }
                 </ul>
             }
         }),
     };
     html! {
         <Section title={t.invitations()}>
-            { list }
+            <div class="stack">
+                if lacks_email { <Notice><p>{ t.no_email() }</p></Notice> }
+                { list }
+            </div>
             if let Some(Invitation { email, link: Some(link), .. }) = (*renewed).clone() {
                 <HandOver {email} {link} onclose={let renewed = renewed.setter(); Callback::from(move |()| renewed.set(None))} />
             }
@@ -63,6 +68,7 @@ pub fn Invitations(props: &Props) -> Html {
 struct RowProps {
     invitation: Invitation,
     own: Rc<Vec<OwnRole>>,
+    lacks_email: bool,
     /// Gets the new invitation if its link has to be handed over.
     on_link: Callback<Invitation>,
 }
@@ -106,7 +112,7 @@ fn Row(props: &RowProps) -> Html {
                     <time title={clock.full(expires_at)}>{ if expired { t.expired().to_owned() } else { t.expires(&clock.relative(expires_at)) } }</time>
                 </span>
             </span>
-            <Button icon={Icon::Refresh} busy={action.is_busy()} onclick={send.reform(|_: MouseEvent| ())}>{ t.invite_again() }</Button>
+            <Button icon={Icon::Refresh} busy={action.is_busy()} onclick={send.reform(|_: MouseEvent| ())}>{ if props.lacks_email { t.invite_link_again() } else { t.invite_again() } }</Button>
             <IconButton icon={Icon::Trash} label={t.revoke_named(&email)} onclick={revoke} />
             if *barred { <Prove again={send} /> }
         </li>

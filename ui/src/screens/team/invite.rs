@@ -3,10 +3,13 @@ use std::rc::Rc;
 use contract::Code;
 use contract::guests::AddGuest;
 use contract::teams::Invite;
+use domain::id::PersonaId;
 use domain::team::{OwnRole, Personas, Role};
+use jiff::ToSpan;
 use ui_state::screens::team::invite::looks_like_mail;
 use yew::prelude::*;
 
+use super::email::use_lacks_email;
 use super::hand_over::HandOver;
 use super::prove::Prove;
 use super::role_fields::{RoleFields, is_nobody};
@@ -14,6 +17,8 @@ use crate::backend::{call, use_action};
 use crate::components::{Button, Dialog, Field, Icon, Look, Notice, NoticeTone, Switch, TextInput};
 use crate::frame::context::use_frame;
 use crate::frame::team::{is_machine, use_team};
+use crate::route::{Route, use_go};
+use crate::screens::client_review::SendDialog;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -28,9 +33,12 @@ pub struct Props {
 /// To whom, and what they may do.
 #[component]
 pub fn InviteDialog(props: &Props) -> Html {
-    let (texts, _, toaster) = use_frame();
+    let (texts, clock, toaster) = use_frame();
     let t = &texts.team;
     let on_machine = use_team().is_some_and(|team| is_machine(&team.server));
+    let lacks_email = use_lacks_email(true);
+    let sends_to_client = use_state_eq(|| false);
+    let go = use_go();
     let email = use_state_eq(String::new);
     let name = use_state_eq(String::new);
     let role = use_state_eq(|| Role::Creator);
@@ -41,6 +49,7 @@ pub fn InviteDialog(props: &Props) -> Html {
     let link = use_state_eq(|| None::<String>);
     let (wrong, nobody) = (!looks_like_mail(email.trim()), is_nobody(*role, &personas));
     let guest = role.is_outside();
+    let unreachable = guest && lacks_email;
     let nameless = guest && name.trim().is_empty();
     let send = {
         let (tried, action, onclose) = (tried.setter(), action.clone(), props.onclose.clone());
@@ -80,16 +89,32 @@ pub fn InviteDialog(props: &Props) -> Html {
     if let Some(link) = (*link).clone() {
         return html! { <HandOver email={email.trim().to_owned()} {link} onclose={props.onclose.clone()} /> };
     }
+    if *sends_to_client {
+        let from = clock.today();
+        let to = from.saturating_add(6.days());
+        let onanswer = go.reform(|()| Route::Today);
+        return html! { <SendDialog persona={None::<PersonaId>} {from} {to} {onanswer} onclose={props.onclose.clone()} /> };
+    }
+    let (icon, label) = match (guest, lacks_email) {
+        (true, _) => (Icon::Plus, t.guest_go()),
+        (false, true) => (Icon::Plus, t.invite_link_go()),
+        (false, false) => (Icon::Send, t.invite_go()),
+    };
     let footer = html! {
         <>
             <Button onclick={props.onclose.reform(|_: MouseEvent| ())}>{ texts.frame.cancel() }</Button>
-            <Button id="invite-go" look={Look::Go} icon={if guest { Icon::Plus } else { Icon::Send }} busy={action.is_busy()} onclick={send.reform(|_: MouseEvent| ())}>{ if guest { t.guest_go() } else { t.invite_go() } }</Button>
+            if unreachable {
+                <Button id="invite-send-to-client" look={Look::Go} icon={Icon::Thumb} onclick={let set = sends_to_client.setter(); Callback::from(move |_: MouseEvent| set.set(true))}>{ texts.client_review.send() }</Button>
+            } else {
+                <Button id="invite-go" look={Look::Go} {icon} busy={action.is_busy()} onclick={send.reform(|_: MouseEvent| ())}>{ label }</Button>
+            }
         </>
     };
     let fault = *tried && wrong;
     let what = match (guest, *anyone) {
         _ if on_machine => texts.machine.invite_hint(),
         (true, _) => t.guest_what(),
+        _ if lacks_email => t.invite_link_what(),
         (false, true) => t.invite_anyone_what(),
         (false, false) => t.invite_what(),
     };
@@ -104,11 +129,15 @@ pub fn InviteDialog(props: &Props) -> Html {
                 } else if let Some(error) = action.error().cloned() {
                     <Notice tone={NoticeTone::Bad}><p>{ texts.error(&error) }</p></Notice>
                 }
-                <Field id="invite-email" label={t.email()} hint={what} error={fault.then(|| AttrValue::from(t.email_wrong()))}>
-                    <TextInput id="invite-email" kind="email" value={(*email).clone()} oninput={let email = email.setter(); Callback::from(move |text| email.set(text))}
-                        placeholder="ben@example.org" autofocus=true readonly={action.is_busy()} wrong={fault} onenter={send.clone()} />
-                </Field>
-                if guest {
+                if unreachable {
+                    <Notice tone={NoticeTone::Warn}><p>{ t.guest_needs_email() }</p></Notice>
+                } else {
+                    <Field id="invite-email" label={t.email()} hint={what} error={fault.then(|| AttrValue::from(t.email_wrong()))}>
+                        <TextInput id="invite-email" kind="email" value={(*email).clone()} oninput={let email = email.setter(); Callback::from(move |text| email.set(text))}
+                            placeholder="ben@example.org" autofocus=true readonly={action.is_busy()} wrong={fault} onenter={send.clone()} />
+                    </Field>
+                }
+                if guest && !unreachable {
                     <Field id="guest-name" label={t.guest_name()} hint={t.guest_name_hint()} error={(*tried && nameless).then(|| AttrValue::from(t.guest_name_missing()))}>
                         <TextInput id="guest-name" value={(*name).clone()} oninput={let name = name.setter(); Callback::from(move |text| name.set(text))}
                             readonly={action.is_busy()} wrong={*tried && nameless} onenter={send} />

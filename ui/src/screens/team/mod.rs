@@ -6,6 +6,7 @@ mod attention;
 mod away;
 pub mod chains;
 mod devices;
+pub mod email;
 mod found;
 mod hand_over;
 mod invitations;

@@ -9,6 +9,7 @@ mod description;
 pub(crate) mod entrusted;
 pub(crate) mod factor;
 pub(crate) mod guests;
+mod home;
 mod inbox;
 pub(crate) mod kit;
 pub(crate) mod machine;

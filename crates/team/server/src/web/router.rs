@@ -25,7 +25,7 @@ use crate::usecases::brand;
 use crate::web::description::{self, Document, LazyDocument};
 use crate::web::kit::{self, Row, routes};
 use crate::web::rest::{self, mcp};
-use crate::web::{self, admit, authorize, observe, people, scim, sessions, status};
+use crate::web::{self, admit, authorize, home, observe, people, scim, sessions, status};
 
 /// The name of the access token's scheme in the OpenAPI document.
 const SCHEME: &str = "access_token";
@@ -38,6 +38,7 @@ pub fn rows() -> Vec<Row> {
     use Policy::{Browser, Public, Signed};
     vec![
         // state of the server
+        Row::new(Browser, routes!(home::home_page)),
         Row::new(Public, routes!(status::healthz)),
         Row::new(Public, routes!(status::readyz)),
         Row::new(Public, routes!(status::meta)),

@@ -37,6 +37,8 @@ pub struct Meta {
     pub client_id: &'static str,
     /// The newest version of mutations that it reads.
     pub mutation_version: u16,
+    /// Without email, invitations are links to pass on, the operator creates accounts, and guests are refused.
+    pub sends_email: bool,
 }
 
 /// Says what this server is and where its sign-in begins.
@@ -51,5 +53,6 @@ pub(crate) async fn meta(app: App) -> axum::Json<Meta> {
         token_endpoint: format!("{origin}/v1/token"),
         client_id: CLIENT_ID,
         mutation_version: wire::MUTATION_VERSION,
+        sends_email: app.config.mail.is_some(),
     })
 }

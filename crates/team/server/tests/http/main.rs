@@ -24,6 +24,7 @@ mod database_roles;
 mod deadline;
 mod devices;
 mod factor;
+mod first_hour;
 mod guests;
 mod hostile_provider;
 mod jobs;

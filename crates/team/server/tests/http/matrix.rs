@@ -277,7 +277,7 @@ async fn other_methods_and_addresses_are_not_there() {
             }
         }
     }
-    for path in ["/", "/v1", "/v1/", "/v1/me/", "/v1/orgs/", "/metrics", "/admin", "//v1/me", "/v1/me%2f", "/.env"] {
+    for path in ["/v1", "/v1/", "/v1/me/", "/v1/orgs/", "/metrics", "/admin", "//v1/me", "/v1/me%2f", "/.env"] {
         let (status, body) = stage.call(Method::GET, path, None, None).await;
         assert_eq!((status, body["code"].as_str()), (404, Some("not_found")), "{path}");
     }

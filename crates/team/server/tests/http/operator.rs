@@ -81,7 +81,21 @@ fn the_first_account_can_be_added_before_the_first_start() {
     assert!(!person(&["list"]).status.success() && !data.exists(), "only `add` sets a folder up");
     let added = person(&["add", "ada@example.com", "--name", "Ada"]);
     assert!(added.status.success(), "{}", String::from_utf8_lossy(&added.stderr));
+    assert!(String::from_utf8_lossy(&added.stderr).contains("Setting up a new data folder"));
     let added: Value = serde_json::from_slice(&added.stdout).unwrap();
     let listed: Value = serde_json::from_slice(&person(&["list"]).stdout).unwrap();
     assert!(added["password"].is_string() && listed["id"] == added["id"], "{listed}");
+}
+
+/// Only there does a variable move the default folder.
+#[cfg(target_os = "linux")]
+#[test]
+fn adding_an_account_without_naming_the_data_folder_sets_none_up() {
+    let home = tempfile::tempdir().unwrap();
+    let mut program = Command::new(env!("CARGO_BIN_EXE_sendoff-server"));
+    program.env("XDG_DATA_HOME", home.path()).env_remove("SENDOFF_DATA");
+    let refused = program.args(["person", "add", "ada@example.com", "--name", "Ada"]).output().unwrap();
+    assert!(!refused.status.success() && refused.stdout.is_empty());
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("--data"));
+    assert_eq!(home.path().read_dir().unwrap().count(), 0);
 }

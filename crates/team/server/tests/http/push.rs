@@ -21,18 +21,18 @@ const AUTH: [u8; 16] = [9; 16];
 const MINUTE: Duration = Duration::from_secs(60);
 
 /// A bakery with a manual account, and a push service that keeps what it gets.
-struct Bakery {
-    stage: Stage,
-    ada: Client,
-    org: String,
-    account: String,
+pub struct Bakery {
+    pub stage: Stage,
+    pub ada: Client,
+    pub org: String,
+    pub account: String,
     service: String,
     status: Arc<AtomicU16>,
     received: Arc<Mutex<Vec<(HeaderMap, Bytes)>>>,
 }
 
 impl Bakery {
-    async fn new(store: Store) -> Option<Self> {
+    pub async fn new(store: Store) -> Option<Self> {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
         let (status, received) = (Arc::new(AtomicU16::new(201)), Arc::new(Mutex::new(Vec::new())));
@@ -55,7 +55,7 @@ impl Bakery {
     }
 
     /// Signs in on a phone and turns notifications on.
-    async fn phone_of(&self, who: &Client) -> Browser {
+    pub async fn phone_of(&self, who: &Client) -> Browser {
         let email = who.get("/v1/me").await.is(200)["email"].as_str().unwrap().to_owned();
         let mut phone = self.stage.browser();
         let flow = crate::white_label::follow(&mut phone, "/phone").await.field("flow");
@@ -86,7 +86,7 @@ impl Bakery {
     }
 
     /// Waits until exactly `count` requests have arrived and nothing is queued.
-    async fn settles_at(&self, count: usize) {
+    pub async fn settles_at(&self, count: usize) {
         until("a push message", async || (self.received.lock().unwrap().len() >= count).then_some(())).await;
         until("an empty queue", async || {
             (self.stage.count("SELECT count(*) FROM push_message").await == 0).then_some(())

@@ -12,8 +12,8 @@ use super::{logged, send_push};
 use crate::base::ledgers::stored;
 use crate::base::texts::{AlertsTexts, excerpt};
 use crate::base::{App, DAY_MS, Result};
-use crate::usecases::content::index;
 use crate::usecases::content::review_state::ReviewState;
+use crate::usecases::content::{clearance, index};
 use crate::usecases::push::{self, Notification, Subscribers};
 
 /// Due posts that one check covers, the latest first.
@@ -59,11 +59,13 @@ async fn notify(app: &App, org: OrganisationId) -> Result<i64> {
         return Ok(next);
     }
     let state = ReviewState::load(app, org, due.into_iter().map(|(id,)| id).collect()).await?;
+    let obstacles = clearance::obstacles(app, org, &Vec::from_iter(&state.posts)).await?;
     let subscribers = Subscribers::of(app, org).await?;
     for post in &state.posts {
         for (account, job) in state.deliveries(post) {
             let waits = matches!(job.state, JobState::Scheduled | JobState::Handed);
-            if !waits || !post.is_manual_for(account) || account.removed || !state.is_cleared(post) {
+            let may_go = obstacles.of(post.id, account.id).is_none();
+            if !waits || !post.is_manual_for(account) || account.removed || !may_go {
                 continue;
             }
             if job.due_at.as_millisecond() > now {

@@ -1,5 +1,6 @@
 //! Content: an organisation's posts.
 
+pub(crate) mod clearance;
 pub(crate) mod index;
 pub(crate) mod input;
 pub(crate) mod list;

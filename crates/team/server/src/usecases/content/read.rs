@@ -7,6 +7,7 @@ use std::time::Duration;
 use axum::response::Response;
 use bytes::Bytes;
 use domain::api::ApiScope;
+use domain::clearance::Obstacles;
 use domain::id::{OrganisationId, PersonId, PostId};
 use domain::job::Job;
 use domain::plan::Subscription;
@@ -16,6 +17,7 @@ use http::HeaderValue;
 use ledger::store::StoredRow;
 use ledger::{Ledger, StoreError};
 
+use super::clearance;
 use super::view::ContentView;
 use crate::access::Caller;
 use crate::access::caller::require_api;
@@ -34,7 +36,7 @@ pub(crate) struct Loaded {
 
 pub(crate) type Asked = (OrganisationId, PersonId, PostId);
 pub(crate) type Rows = Arc<PostRows>;
-pub(crate) type RowHashes = (OrganisationId, Vec<wire::Digest>);
+pub(crate) type RowHashes = (OrganisationId, u64, Vec<wire::Digest>);
 
 const REPLIES_BYTES: u64 = 16 * 1024 * 1024;
 const REPLIES_KEPT: Duration = Duration::from_secs(60);
@@ -43,6 +45,8 @@ const REPLIES_KEPT: Duration = Duration::from_secs(60);
 pub(crate) struct PostRows {
     /// The post's row and its jobs' rows, not yet parsed: each request does that on its own task.
     pub rows: Vec<StoredRow>,
+    /// The ledger's head when they were read. What stops a post also depends on other rows.
+    pub seq: u64,
     subscription: Option<Arc<Subscription>>,
 }
 
@@ -51,8 +55,8 @@ pub(crate) struct Reader {
     pub rows: Batcher<Asked, Result<Option<Rows>>>,
     /// Where a person's last post was. Only a hint: membership is read with every post.
     last: Cache<PersonId, OrganisationId>,
-    /// `ETag`s and bodies, by the hashes of the rows that they were made from. The rows are read for every request, so this saves
-    /// only parsing and can't be stale.
+    /// `ETag`s and bodies, by the ledger's head and the hashes of the rows that they were made from. Those are read for every
+    /// request, so no change is missed.
     pub replies: Cache<RowHashes, (HeaderValue, Bytes)>,
 }
 
@@ -117,7 +121,8 @@ pub(super) async fn visible(
             }
         }
     }
-    let shared = |rows| Arc::new(PostRows { rows, subscription: subscription.clone() });
+    let seq = tx.head().seq;
+    let shared = |rows| Arc::new(PostRows { rows, seq, subscription: subscription.clone() });
     let posts: BTreeMap<PostId, Rows> = posts.into_iter().map(|(id, rows)| (id, shared(rows))).collect();
     let allowed = wanted.iter().filter_map(|(person, post)| {
         let rows = posts.get(post)?;
@@ -179,20 +184,27 @@ pub(crate) async fn load(app: &App, caller: &Caller, id: PostId) -> Result<Loade
 }
 
 impl Loaded {
-    pub(crate) fn view(self) -> ContentView {
-        ContentView::of(self.org, self.post, &self.jobs)
+    pub(crate) async fn obstacles(&self, app: &App) -> Result<Obstacles> {
+        clearance::obstacles(app, self.org, &[&self.post]).await
     }
 
-    pub(crate) fn reply(self) -> Response {
-        tagged(&self.post.version.to_string(), &self.view())
+    pub(crate) fn view(self, obstacles: &Obstacles) -> ContentView {
+        ContentView::of(self.org, self.post, &self.jobs, obstacles)
+    }
+
+    pub(crate) async fn reply(self, app: &App) -> Result<Response> {
+        let obstacles = self.obstacles(app).await?;
+        Ok(tagged(&self.post.version.to_string(), &self.view(&obstacles)))
     }
 
     /// For the reply to a change, which must not be a way to read without `content:read`.
-    pub(crate) fn view_for(self, caller: &Caller) -> ContentView {
-        if caller.has(ApiScope::ContentRead) { self.view() } else { self.view().without_texts() }
+    pub(crate) fn view_for(self, caller: &Caller, obstacles: &Obstacles) -> ContentView {
+        let view = self.view(obstacles);
+        if caller.has(ApiScope::ContentRead) { view } else { view.without_texts() }
     }
 
-    pub(crate) fn reply_to(self, caller: &Caller) -> Response {
-        tagged(&self.post.version.to_string(), &self.view_for(caller))
+    pub(crate) async fn reply_to(self, app: &App, caller: &Caller) -> Result<Response> {
+        let obstacles = self.obstacles(app).await?;
+        Ok(tagged(&self.post.version.to_string(), &self.view_for(caller, &obstacles)))
     }
 }

@@ -1,4 +1,4 @@
-//! Posts with everything that decides whether they may go out. Read-only.
+//! Posts with their deliveries and reviewers. Read-only. Whether they may go out is in [`super::clearance`].
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -77,11 +77,6 @@ impl ReviewState {
         member.may(Right::Content, &self.organisation.roles)
             && writes(post.scope())
             && (!matches!(post.scope(), Scope::Joint(_)) || has_accounts())
-    }
-
-    /// Whether it is signed off and has every approval that it needs.
-    pub(crate) fn is_cleared(&self, post: &Post) -> bool {
-        post.is_signed() && post.merge.is_none() && self.judge(post, |case| case.standing().approval.lets_go())
     }
 
     /// The members whose decision it waits for, each with the id of their step. Guests are left out.

@@ -1,6 +1,7 @@
 //! A post as the API shows it.
 
 use domain::approval::Verdict;
+use domain::clearance::{Obstacle, Obstacles};
 use domain::id::{OrganisationId, PersonaId};
 use domain::job::{Job, JobState, Reason};
 use domain::language::LanguageCode;
@@ -19,6 +20,9 @@ pub(crate) struct ContentView {
     creator_id: Uuid,
     #[schema(value_type = ContentStatus)]
     status: PostStatus,
+    /// Why it won't go out as it is, even if it is `scheduled`: `client_rejected`, `client_approval`, `team_approval`, `held`,
+    /// `changed_after_sign_off` or `merge_unread`. More may be added.
+    stopped_by: Option<&'static str>,
     /// An internal name; it is never published.
     title: String,
     text: String,
@@ -87,6 +91,9 @@ pub(crate) struct Delivery {
     platform_identity_id: Uuid,
     /// `scheduled`, `held`, `publishing`, `published`, `your_turn`, `unsure`, `failed`, `missed` or `skipped`.
     status: &'static str,
+    /// Absent if nothing stops this delivery.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    stopped_by: Option<&'static str>,
     /// The post on the network.
     url: Option<String>,
     /// The network's id for it.
@@ -128,6 +135,7 @@ impl Delivery {
         Some(Self {
             platform_identity_id: job.account.uuid(),
             status,
+            stopped_by: None,
             url: job.remote().and_then(|remote| filled(&remote.url)),
             remote_id: job.remote().and_then(|remote| filled(&remote.id)),
             published_at: job.finished_at.filter(|_| published).map(Time),
@@ -154,8 +162,12 @@ impl ContentView {
         self
     }
 
-    pub(crate) fn of(org: OrganisationId, post: Post, jobs: &[Job]) -> Self {
-        let deliveries: Vec<Delivery> = jobs.iter().filter_map(Delivery::of).collect();
+    pub(crate) fn of(org: OrganisationId, post: Post, jobs: &[Job], obstacles: &Obstacles) -> Self {
+        let delivery = |job: &Job| {
+            let stopped_by = obstacles.of(post.id, job.account).and_then(Obstacle::wire);
+            Some(Delivery { stopped_by, ..Delivery::of(job)? })
+        };
+        let deliveries: Vec<Delivery> = jobs.iter().filter_map(delivery).collect();
         let reviews = post.votes().iter().map(|vote| ContentReview {
             member_id: vote.by.uuid(),
             decision: vote.verdict,
@@ -179,6 +191,7 @@ impl ContentView {
             organization_id: org.uuid(),
             creator_id: post.author.uuid(),
             status: post.status,
+            stopped_by: obstacles.of_post(post.id).and_then(Obstacle::wire),
             title: draft.title,
             text: first.text,
             media: first.media,

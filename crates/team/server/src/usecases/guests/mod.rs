@@ -18,7 +18,8 @@ use uuid::Uuid;
 
 use crate::base::error::one_line;
 use crate::base::random::Kind;
-use crate::base::{App, Error, Result, Tenant, Token, Tx, id, witness};
+use crate::base::texts::current;
+use crate::base::{App, Code, Error, Result, Tenant, Token, Tx, id, witness};
 use crate::usecases::mail::{Letter, outbox};
 use crate::usecases::{brand, people};
 
@@ -31,8 +32,20 @@ const LINKS_MS: i64 = 24 * 60 * 60 * 1000;
 /// Links in one mail; more are in the next.
 const LINKS_IN_MAIL: usize = 20;
 
+/// An emailed code is a guest's only proof of who they are.
+pub(crate) fn require_email(app: &App) -> Result<()> {
+    match app.config.mail {
+        Some(_) => Ok(()),
+        None => Err(Error::with(Code::Conflict, current().pages.guests_without_email())),
+    }
+}
+
 /// Mails guests what waits for them, until it is dropped.
 pub async fn ask(app: App) {
+    if require_email(&app).is_err() {
+        // nothing is recorded as sent, so guests are asked once the server has email
+        return std::future::pending().await;
+    }
     let mut times = tokio::time::interval(app.config.ask_guests_every);
     times.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
     loop {

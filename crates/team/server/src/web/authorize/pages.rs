@@ -52,8 +52,12 @@ pub(super) fn sign_in(app: &App, flow: &Flow, email: &str, error: Option<&str>) 
             input #password name="password" type="password" autocomplete="current-password" required autofocus[!email.is_empty()];
             button { (t.sign_in.sign_in()) }
         }
-        p { (link("/authorize/reset", flow, t.sign_in.forgot_password())) }
-        p { (link("/authorize/register", flow, t.sign_in.create_account())) }
+        @if app.config.mail.is_some() {
+            p { (link("/authorize/reset", flow, t.sign_in.forgot_password())) }
+            p { (link("/authorize/register", flow, t.sign_in.create_account())) }
+        } @else {
+            p.hint { (t.sign_in.accounts_without_email()) }
+        }
         p { (link("/authorize/sso", flow, t.sign_in.use_sso())) }
         @for provider in &app.config.providers {
             p { a.button href=(format!("/authorize/provider/{}?flow={}", provider.name, flow.id())) { (t.sign_in.continue_with(&provider.title)) } }
@@ -63,8 +67,20 @@ pub(super) fn sign_in(app: &App, flow: &Flow, email: &str, error: Option<&str>) 
     of_flow(flow, t.sign_in.sign_in(), &body)
 }
 
-pub(super) fn register(_app: &App, flow: &Flow, name: &str, email: &str, error: Option<&str>) -> Page {
+/// In place of a form that would email a code.
+fn without_email(flow: &Flow, title: &str, advice: &str) -> Page {
+    let body = html! {
+        p { (advice) }
+        p { (link("/authorize/sign-in", flow, current().pages.back())) }
+    };
+    of_flow(flow, title, &body)
+}
+
+pub(super) fn register(app: &App, flow: &Flow, name: &str, email: &str, error: Option<&str>) -> Page {
     let t = current();
+    if app.config.mail.is_none() {
+        return without_email(flow, t.sign_in.create_account(), t.sign_in.register_without_email());
+    }
     let body = html! {
         (wrong(error))
         form method="post" action="/authorize/register" {
@@ -97,8 +113,11 @@ pub(super) fn register_code(_app: &App, flow: &Flow, challenge: Uuid, error: Opt
     of_flow(flow, t.sign_in.confirm_email(), &body)
 }
 
-pub(super) fn reset(_app: &App, flow: &Flow, email: &str, error: Option<&str>) -> Page {
+pub(super) fn reset(app: &App, flow: &Flow, email: &str, error: Option<&str>) -> Page {
     let t = current();
+    if app.config.mail.is_none() {
+        return without_email(flow, t.sign_in.new_password(), t.sign_in.reset_without_email());
+    }
     let body = html! {
         (wrong(error))
         form method="post" action="/authorize/reset" {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use axum::response::{IntoResponse, Redirect, Response};
+use domain::clearance::Obstacles;
 use domain::post::Post;
 use jiff::civil::Date;
 use jiff::{ToSpan as _, Zoned};
@@ -14,8 +15,8 @@ use uuid::Uuid;
 use super::{Link, Tab, status};
 use crate::base::texts::{current, excerpt};
 use crate::base::{App, Code, Param, Result};
-use crate::usecases::content::index;
 use crate::usecases::content::review_state::ReviewState;
+use crate::usecases::content::{clearance, index};
 use crate::web::kit::{Path, Query};
 
 /// Of one page, which keeps it under 100 kB.
@@ -50,8 +51,10 @@ pub(super) async fn client_calendar(
     let has_more = ids.len() > POSTS_MAX;
     ids.truncate(POSTS_MAX);
     let state = ReviewState::load(&app, link.org, ids).await?;
+    let obstacles = clearance::obstacles(&app, link.org, &Vec::from_iter(&state.posts)).await?;
 
-    let mut entries: Vec<(Zoned, Markup)> = state.posts.iter().filter_map(|post| entry(&link, &state, post)).collect();
+    let mut entries: Vec<(Zoned, Markup)> =
+        state.posts.iter().filter_map(|post| entry(&link, &state, &obstacles, post)).collect();
     entries.sort_by_key(|(at, _)| at.timestamp());
     let mut days = BTreeMap::<Date, Vec<Markup>>::new();
     for (at, entry) in entries {
@@ -94,8 +97,8 @@ async fn posts_of(app: &App, link: &Link, first: Date, page: u32) -> Result<Vec<
     Ok(tx.scalars(AssertSqlSafe(sql), &params).await?)
 }
 
-fn entry(link: &Link, state: &ReviewState, post: &Post) -> Option<(Zoned, Markup)> {
-    let deliveries = link.deliveries(state, post);
+fn entry(link: &Link, state: &ReviewState, obstacles: &Obstacles, post: &Post) -> Option<(Zoned, Markup)> {
+    let deliveries = link.deliveries(state, obstacles, post);
     let content = post.draft.sent_to(deliveries.first()?.0)?;
     let at = link.local(post.schedule.as_ref()?.at);
     let networks: BTreeSet<&str> = deliveries.iter().map(|(account, _)| account.network.name()).collect();

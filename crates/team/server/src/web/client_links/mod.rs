@@ -12,10 +12,11 @@ use std::collections::BTreeSet;
 
 use axum::response::IntoResponse;
 use domain::account::Account;
+use domain::clearance::Obstacles;
 use domain::id::{AccountId, MediaId, OrganisationId, PersonId};
 use domain::job::{Job, JobState};
 use domain::plan::{Feature, Need, decide};
-use domain::post::{Post, PostStatus};
+use domain::post::Post;
 use domain::team::Right;
 use http::header;
 use jiff::tz::TimeZone;
@@ -118,15 +119,23 @@ impl Link {
         at.to_zoned(self.zone.clone())
     }
 
-    /// The deliveries that the client may see: to their accounts, and either published or approved and on their way.
-    fn deliveries<'a>(&self, state: &'a ReviewState, post: &Post) -> Vec<(&'a Account, &'a Job)> {
+    /// The deliveries that the client may see: to their accounts, and either published or free to go.
+    fn deliveries<'a>(
+        &self,
+        state: &'a ReviewState,
+        obstacles: &Obstacles,
+        post: &Post,
+    ) -> Vec<(&'a Account, &'a Job)> {
         use JobState::{Claimed, Handed, Prepared, Reconciling, Scheduled, Sending};
-        let is_final = post.status == PostStatus::Published || state.is_cleared(post);
         let mut deliveries = state.deliveries(post);
         deliveries.retain(|(account, job)| {
             let is_coming = matches!(job.state, Scheduled | Claimed | Prepared | Sending | Reconciling | Handed);
-            let is_live = job.is_out() && job.taken_down_at.is_none();
-            is_final && self.settings.accounts.contains(&account.id) && (is_coming || is_live)
+            let is_live = job.taken_down_at.is_none();
+            // the page has the post's present text, which may have changed since this went out
+            let is_final = obstacles.of_post(post.id).is_none() || post.current_hash() == Some(job.hash);
+            let may_go = obstacles.of(post.id, account.id).is_none();
+            self.settings.accounts.contains(&account.id)
+                && if job.is_out() { is_live && is_final } else { is_coming && may_go }
         });
         deliveries
     }

@@ -14,6 +14,7 @@ use super::{Link, Tab, status};
 use crate::base::ledgers::records;
 use crate::base::texts::current;
 use crate::base::{App, Code, Result};
+use crate::usecases::content::clearance;
 use crate::usecases::content::review_state::ReviewState;
 use crate::usecases::media;
 use crate::web::kit::preview::Preview;
@@ -30,7 +31,8 @@ async fn load(app: &App, link: &Link, id: PostId) -> Result<SharedPost> {
     let mut state = ReviewState::load(app, link.org, vec![id.uuid()]).await?;
     // replies and edits are posts too, but aren't listed
     let post = state.posts.pop().filter(|_| link.settings.calendar && id.is_listed()).ok_or(Code::NotFound)?;
-    let deliveries = link.deliveries(&state, &post);
+    let obstacles = clearance::obstacles(app, link.org, &[&post]).await?;
+    let deliveries = link.deliveries(&state, &obstacles, &post);
     if deliveries.is_empty() {
         return Err(Code::NotFound.into());
     }

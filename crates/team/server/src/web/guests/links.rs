@@ -11,7 +11,7 @@ use uuid::Uuid;
 
 use crate::access::throttle;
 use crate::base::{AccountKey, App, Code, Error, Problem, Result, Signed, witness};
-use crate::usecases::guests::{Wanted, Why, send};
+use crate::usecases::guests::{Wanted, Why, require_email, send};
 use crate::web::kit::{Json, Path2};
 
 /// Of one post.
@@ -32,7 +32,8 @@ crate::columns!(Link: id, person, made_at, expires_at, opened_at);
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 pub struct Links {
     pub links: Vec<Link>,
-    /// Guests whose word is needed and whose link was taken back: they get no other unless somebody asks them again.
+    /// Guests whose word is needed and whose link was taken back: they get no other unless somebody asks them again. On a
+    /// server without email, also those who never got one.
     pub taken_back: Vec<Uuid>,
 }
 
@@ -72,18 +73,22 @@ pub(crate) async fn list(
     let sql = "SELECT id, person_id AS person, made_at, expires_at, opened_at FROM guest_link \
                WHERE organisation_id = $1 AND post_id = $2 AND closed_at IS NULL AND expires_at > $3 \
                ORDER BY made_at DESC, id LIMIT $4";
-    let links: Vec<Link> = tx.fetch_all(sql, &[&org, &post, &app.clock.millis(), &LISTED_MAX]).await?;
+    let mut links: Vec<Link> = tx.fetch_all(sql, &[&org, &post, &app.clock.millis(), &LISTED_MAX]).await?;
     // one that a reminder took the place of closes with its time
     let sql = "SELECT DISTINCT post_id, person_id FROM guest_link \
                WHERE organisation_id = $1 AND post_id = $2 AND closed_at < expires_at ORDER BY person_id LIMIT $3";
     let closed: Vec<Sent> = tx.fetch_all(sql, &[&org, &post, &LISTED_MAX]).await?;
     drop(tx);
-    let mut taken_back: Vec<Uuid> = closed.into_iter().map(|sent| sent.person_id).collect();
-    taken_back.retain(|person| links.iter().all(|link| link.person != *person));
-    if !taken_back.is_empty() {
+    let sends_email = app.config.mail.is_some();
+    // opening a link takes an emailed code
+    links.retain(|link| sends_email || link.opened_at.is_some());
+    let mut taken_back = Vec::new();
+    if !closed.is_empty() || !sends_email {
         let asking = app.ledger.asking(org, post, app.clock.now()).await?;
-        let needed = asking.map(|asking| asking.guests).unwrap_or_default();
-        taken_back.retain(|person| needed.iter().any(|guest| guest.person.uuid() == *person));
+        taken_back.extend(asking.iter().flat_map(|asking| &asking.guests).map(|guest| guest.person.uuid()));
+        taken_back.retain(|person| links.iter().all(|link| link.person != *person));
+        taken_back.retain(|person| !sends_email || closed.iter().any(|sent| sent.person_id == *person));
+        taken_back.sort();
     }
     Ok(axum::Json(Links { links, taken_back }))
 }
@@ -92,6 +97,7 @@ pub(crate) async fn list(
 #[utoipa::path(post, path = "/v1/orgs/{org}/posts/{post}/links", tag = "guests",
     params(("org" = Uuid, Path), ("post" = Uuid, Path)), request_body = AskAgain, responses(
     (status = 204), (status = 403, body = Problem), (status = 404, body = Problem), (status = 429, body = Problem),
+    (status = 409, description = "This server doesn't send email", body = Problem),
 ))]
 pub(crate) async fn again(
     app: App,
@@ -100,6 +106,7 @@ pub(crate) async fn again(
     Json(asked): Json<AskAgain>,
 ) -> Result<StatusCode> {
     writer(&app, org, signed.person, post).await?;
+    require_email(&app)?;
     let not_asked = || Error::with(Code::NotFound, "This guest's approval isn't needed right now.");
     let asking = app.ledger.asking(org, post, app.clock.now()).await?;
     let asking = asking.ok_or_else(not_asked)?;

@@ -8,6 +8,7 @@ use uuid::Uuid;
 use wire::push::Answer;
 
 use crate::base::{App, Code, Error, Problem, Result, Signed, id, machine, names, witness};
+use crate::usecases::guests;
 use crate::web::kit::{Json, Path};
 use crate::web::organisations::invitations::inviter;
 
@@ -54,7 +55,7 @@ pub(crate) async fn list(app: App, signed: Signed, Path(org): Path<OrganisationI
 #[utoipa::path(post, path = "/v1/orgs/{org}/guests", tag = "guests", params(("org" = Uuid, Path)),
     request_body = NewGuest, responses(
     (status = 200, body = Guest), (status = 403, body = Problem),
-    (status = 404, body = Problem),
+    (status = 404, body = Problem), (status = 409, description = "This server doesn't send email", body = Problem),
 ))]
 pub(crate) async fn add(
     app: App,
@@ -64,6 +65,7 @@ pub(crate) async fn add(
 ) -> Result<axum::Json<Guest>> {
     machine::require_public_url(&app)?;
     inviter(&app, org, signed.person, Some(Role::Guest), GUESTS).await?;
+    guests::require_email(&app)?;
     let email =
         names::email(&asked.email).ok_or_else(|| Error::with(Code::Malformed, "Enter a valid email address."))?;
     let name = asked.name.trim().to_owned();

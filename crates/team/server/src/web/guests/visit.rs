@@ -181,6 +181,9 @@ pub(crate) async fn send_code(
     Path(token): Path<String>,
 ) -> Result<Response> {
     let link = Link::find(&app, &token).await?;
+    if app.config.mail.is_none() {
+        return Err(Error::with(Code::Conflict, current().pages.code_without_email()));
+    }
     let email = link.email(&app).await?;
     // counted apart from what anybody can ask for who knows the address
     throttle::mail(&app, from, AccountKey::of(&format!("guest {}", link.guest()))).await?;

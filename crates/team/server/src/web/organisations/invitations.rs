@@ -236,7 +236,7 @@ pub(crate) async fn revoke(
     (status = 404, description = "Unknown, used, taken back or expired, or for somebody else", body = Problem),
 ))]
 pub(crate) async fn accept(app: App, signed: Signed, Json(asked): Json<Accept>) -> Result<axum::Json<Joined>> {
-    let not_there = || Error::with(Code::NotFound, "This invitation is no longer valid. Ask for a new one.");
+    let not_there = || Error::with(Code::NotFound, current().pages.join_invalid());
     let code = Token::read(Kind::Invitation, asked.code.expose_secret()).ok_or_else(not_there)?;
     let name = name_of(&app, signed.person).await?;
     let only = guard::confined_to(&app, signed.session).await?;
@@ -285,11 +285,7 @@ async fn claim(app: &App, code: &Token, person: PersonId, only: Option<Organisat
     // an account has an address only once a code that was mailed there came back; a provider vouches only in its organisation
     if !offer.anyone_with_link && !vouched.contains(&row.email) && own.flatten().is_none_or(|own| own != row.email) {
         // dropped, and with it the claim
-        return Err(Error::with(
-            Code::NotFound,
-            "This invitation was sent to a different email address. If you use single sign-on, ask for an invitation \
-             that works for anyone with the link.",
-        ));
+        return Err(Error::with(Code::NotFound, current().pages.join_other_address()));
     }
     tx.commit().await?;
     Ok(Some(row))
@@ -321,7 +317,7 @@ async fn join(app: &App, org: OrganisationId, row: &Row, person: PersonId, name:
 }
 
 fn gone() -> Error {
-    Error::with(Code::NotFound, "The person who invited you can no longer invite members. Ask for a new invitation.")
+    Error::with(Code::NotFound, current().pages.join_inviter_gone())
 }
 
 /// Whether this is the code of an open invitation to this address: whoever has it reads what is sent there.
@@ -333,7 +329,7 @@ pub(crate) async fn is_open_for(app: &App, code: &Token, email: &str) -> Result<
 }
 
 /// Reads the code behind the `#`, which no browser sends and no log holds, and puts it where the program finds it; and into a cookie, by
-/// which whoever makes their account in this browser shows that they were invited.
+/// which whoever makes their account or joins in this browser shows that they were invited.
 const OPENS: &str = r#"
 const code = new URLSearchParams(location.hash.slice(1)).get("code") || "";
 if (/^soi_[A-Za-z0-9_-]{43}$/.test(code)) {
@@ -346,8 +342,8 @@ if (/^soi_[A-Za-z0-9_-]{43}$/.test(code)) {
 }
 "#;
 
-/// What a link in a mail leads to: a page that hands the invitation to the program. The code stands behind the `#` of the address,
-/// so it comes here with no request.
+/// What a link in a mail leads to: a page that offers to join in the browser or in the desktop app. The code follows the `#` of
+/// the URL, so it isn't part of the request.
 #[utoipa::path(get, path = "/join", tag = "organisations", responses(
     (status = 200, description = "A page", content_type = "text/html", body = String),
 ))]
@@ -358,7 +354,10 @@ pub(crate) async fn page(app: App, headers: http::HeaderMap, uri: http::Uri) -> 
     }
     let body = html! {
         p { (strong(&current().pages.join_invited(SLOT), app.origin())) }
+        p { a.button.first href="/phone/join" { (current().pages.join_in_browser()) } }
+        p.hint { (current().pages.join_in_browser_hint()) }
         div #found hidden {
+            h2 { (current().pages.join_with_app()) }
             p { a #open .button data-server=(app.origin()) { (current().pages.open_sendoff(brand::is_active())) } }
             p { (current().pages.join_copy_code(brand::is_active())) }
             p { code #code {} }

@@ -11,8 +11,8 @@ use super::list::{self, PAGE, START, Which};
 use super::visit::Visit;
 use crate::base::Result;
 use crate::base::texts::current;
-use crate::usecases::content::index;
 use crate::usecases::content::review_state::ReviewState;
+use crate::usecases::content::{clearance, index};
 use crate::usecases::shapes::write_cursor;
 use crate::web::kit::Query;
 
@@ -41,12 +41,13 @@ pub(super) async fn phone_approvals(visit: Visit, Query(query): Query<PageQuery>
     }
     waiting.sort_by_key(|post| (list::due(post), post.id));
     let known = list::accounts(&visit, &waiting).await?;
+    let obstacles = clearance::obstacles(&visit.app, visit.org(), &Vec::from_iter(&waiting)).await?;
     let t = current().phone;
     let body = html! {
         p.sub { bdi { (organisation.name) } }
         (visit.switcher(Tab::Approvals))
         (query.notice())
-        @if !waiting.is_empty() { (list::rows(&visit, &waiting, &known, Visit::moment)) }
+        @if !waiting.is_empty() { (list::rows(&visit, &waiting, &known, &obstacles, Visit::moment)) }
         @else if next.is_some() { p.empty { (t.no_approvals_yet()) } }
         @else { (visit.empty(t.no_approvals())) }
         (more(next.map(write_cursor)))

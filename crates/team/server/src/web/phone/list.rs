@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use domain::account::Account;
+use domain::clearance::Obstacles;
 use domain::id::{AccountId, PostId};
 use domain::post::{Post, PostStatus};
 use domain::{Key, Record};
@@ -10,7 +11,7 @@ use jiff::Timestamp;
 use maud::{Markup, html};
 use uuid::Uuid;
 
-use super::frame::badge;
+use super::stops;
 use super::visit::Visit;
 use crate::base::Result;
 use crate::base::texts::current;
@@ -109,7 +110,13 @@ pub(super) fn noun(post: &Post) -> &'static str {
     }
 }
 
-pub(super) fn rows(visit: &Visit, posts: &[Post], known: &[Record], time: fn(&Visit, Timestamp) -> String) -> Markup {
+pub(super) fn rows(
+    visit: &Visit,
+    posts: &[Post],
+    known: &[Record],
+    obstacles: &Obstacles,
+    time: fn(&Visit, Timestamp) -> String,
+) -> Markup {
     let owners = |post: &Post| {
         let accounts = post.draft.targets.iter().filter_map(|target| account(known, target.account));
         visit.owners(post.scope().personas(), &Vec::from_iter(accounts))
@@ -119,7 +126,7 @@ pub(super) fn rows(visit: &Visit, posts: &[Post], known: &[Record], time: fn(&Vi
             @for post in posts {
                 li {
                     a href=(visit.url(&format!("/posts/{}", post.id))) {
-                        span.line { span.hint { (time(visit, due(post))) } (badge(post.status)) }
+                        span.line { span.hint { (time(visit, due(post))) } (stops::badge(post, obstacles)) }
                         strong dir="auto" { (excerpt(&post.draft.shown_title())) }
                         @if !post.id.is_listed() { span.hint { (noun(post)) } }
                         (owners(post))

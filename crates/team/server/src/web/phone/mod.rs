@@ -5,6 +5,7 @@ mod assets;
 mod frame;
 mod ideas;
 mod inbox;
+mod join;
 mod link;
 mod list;
 mod manual;
@@ -14,6 +15,7 @@ mod post_page;
 mod schedule;
 mod settings;
 mod sign_in;
+mod stops;
 mod visit;
 
 use crate::access::Policy::{Browser, Signed};
@@ -33,6 +35,7 @@ pub(crate) fn rows() -> Vec<Row> {
         Row::new(Browser, routes!(sign_in::phone_callback)),
         Row::new(Browser, routes!(sign_in::phone_sign_out)),
         Row::new(Browser, routes!(sign_in::phone_account)),
+        Row::new(Browser, routes!(join::phone_invitation, join::phone_join)),
         // these take a `Visit`, which admits only members
         Row::new(Browser, routes!(approvals::phone_approvals)),
         Row::new(Browser, routes!(post::phone_post, post::phone_change_post)),

@@ -14,10 +14,11 @@ use maud::{Markup, html};
 use super::approvals::waits_for;
 use super::frame::{Tab, badge, history};
 use super::visit::Visit;
-use super::{list, manual};
+use super::{list, manual, stops};
 use crate::base::ledgers::stored;
 use crate::base::texts::current;
 use crate::base::{Result, id};
+use crate::usecases::content::clearance;
 use crate::usecases::content::review_state::ReviewState;
 use crate::web::guests::page::background;
 use crate::web::kit::preview::Preview;
@@ -37,6 +38,8 @@ pub(super) async fn show(visit: &Visit, post: &Post, notice: &Markup, note: &str
     let known = visit.records(&keys).await?;
     let (jobs, comments) = attached(visit, post).await?;
     let state = ReviewState::load(&visit.app, visit.org(), vec![post.id.uuid()]).await?;
+    let obstacles = clearance::obstacles(&visit.app, visit.org(), &[post]).await?;
+    let standings = stops::standings(visit, post, &known).await?;
     let (is_asked, is_reviewer) = state.judge(post, |case| (waits_for(case, me), !case.open_to(me).is_empty()));
     let has_decided = post.votes().iter().any(|vote| vote.by == me && Some(vote.hash) == post.current_hash());
     let may_review = is_asked || (post.is_planned() && (is_reviewer || has_decided));
@@ -51,10 +54,12 @@ pub(super) async fn show(visit: &Visit, post: &Post, notice: &Markup, note: &str
                 bdi { (name(&state.members, post.author)) }
                 @if let Some(schedule) = &post.schedule { " · " (visit.moment(schedule.at)) }
             }
-            (badge(post.status))
+            (stops::badge(post, &obstacles))
         }
         (visit.owners(post.scope().personas(), &[]))
         (notice)
+        (stops::reasons(post, &obstacles, &known))
+        (stops::answers(visit, &standings, &state.members))
         @if post.held && post.status.is_in_review() { p.said { (t.phone.also_held()) } }
         @if post.status != PostStatus::Scheduled && post.status.is_ahead() && jobs.iter().any(|job| job.remote_copy.is_some()) {
             p.wrong { (t.phone.remote_copies()) }
@@ -62,7 +67,9 @@ pub(super) async fn show(visit: &Visit, post: &Post, notice: &Markup, note: &str
         @if let Some(to) = post.draft.reply_to.as_ref().filter(|_| membership.may(Right::Inbox)) {
             p { a href=(visit.url(&format!("/inbox/{}", to.conversation))) { (t.phone.open_conversation()) } }
         }
-        @if may_change && state.is_cleared(post) { @for job in &jobs { (manual::panel(visit, post, job, &known)) } }
+        @for job in &jobs {
+            @if may_change && obstacles.of(post.id, job.account).is_none() { (manual::panel(visit, post, job, &known)) }
+        }
         (background(post, me))
         (preview)
         @if may_change && post.status.is_ahead() {
@@ -108,7 +115,7 @@ async fn attached(visit: &Visit, post: &Post) -> Result<(Vec<Job>, Vec<Comment>)
     Ok((jobs, comments))
 }
 
-fn name(members: &[Member], person: PersonId) -> &str {
+pub(super) fn name(members: &[Member], person: PersonId) -> &str {
     members.iter().find(|member| member.person == person).map_or(current().guests.someone(), |member| &member.name)
 }
 

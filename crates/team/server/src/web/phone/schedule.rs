@@ -16,7 +16,7 @@ use super::persona::PersonaChoice;
 use super::visit::Visit;
 use crate::base::texts::current;
 use crate::base::{Code, Error, Result};
-use crate::usecases::content::{index, part_keys};
+use crate::usecases::content::{clearance, index, part_keys};
 use crate::usecases::shapes::{Place, write_cursor};
 use crate::web::kit::Query;
 use crate::web::kit::page::wrong;
@@ -40,6 +40,7 @@ async fn show(visit: &Visit, after: Option<Place>, notice: &Markup) -> Result<Re
     let mut posts = if after.is_none() { overdue(visit, start.timestamp()).await? } else { Vec::new() };
     posts.extend(list::load(visit, &ids).await?);
     let known = list::accounts(visit, &posts).await?;
+    let obstacles = clearance::obstacles(&visit.app, visit.org(), &Vec::from_iter(&posts)).await?;
     let (t, date) = (current().phone, |post: &Post| visit.local(due(post)).date());
     let body = html! {
         p.sub { (t.schedule_range()) }
@@ -48,7 +49,7 @@ async fn show(visit: &Visit, after: Option<Place>, notice: &Markup) -> Result<Re
         @if visit.membership.may(Right::Content) && visit.membership.changes(Scope::of(visit.chosen)) { (hold_panel(visit)) }
         @for day in posts.chunk_by(|one, other| date(one) == date(other)) {
             @if let Some(first) = day.first() { h2 { (visit.day(date(first))) } }
-            (list::rows(visit, day, &known, Visit::clock))
+            (list::rows(visit, day, &known, &obstacles, Visit::clock))
         }
         @if posts.is_empty() { (visit.empty(t.nothing_scheduled())) }
         (more(next.map(write_cursor)))

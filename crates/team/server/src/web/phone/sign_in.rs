@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 use super::frame::plain;
+use super::join;
 use super::visit::enter;
 use crate::access::{Caller, Membership, guard};
 use crate::base::random::{Kind, base64url};
@@ -39,7 +40,7 @@ pub(super) async fn phone_start(app: App, headers: HeaderMap, from: ClientAddres
     }
     let t = current().phone;
     let body = html! {
-        @if all.is_empty() { p.empty { (t.no_organisation()) } } @else { (chooser(&all)) }
+        @if all.is_empty() { p { (t.no_organisation()) } (join::link_form()) } @else { (chooser(&all)) }
         (sign_out_button("/phone/sign-out"))
     };
     Ok(plain(t.organisations(), &body))
@@ -61,7 +62,7 @@ pub(super) fn sign_out_button(action: &str) -> Markup {
     html! { form method="post" action=(action) { button.second { (current().phone.sign_out()) } } }
 }
 
-fn home(org: OrganisationId) -> String {
+pub(super) fn home(org: OrganisationId) -> String {
     format!("/phone/{org}")
 }
 

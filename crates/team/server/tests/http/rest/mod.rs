@@ -14,6 +14,7 @@ mod personas;
 mod phone;
 mod replicas;
 mod speed;
+mod stopped;
 mod webhooks;
 
 use reqwest::header::HeaderMap;

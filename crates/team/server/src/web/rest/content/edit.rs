@@ -54,7 +54,7 @@ pub(crate) async fn create_content(
         }
     }
     let loaded = read::find(&app, &caller, org, post).await?.ok_or(Code::NotFound)?;
-    Ok(created(format!("/content/{post}"), loaded.reply()))
+    Ok(created(format!("/content/{post}"), loaded.reply(&app).await?))
 }
 
 /// Update content
@@ -79,7 +79,7 @@ pub(crate) async fn update_content(
         edits(&app, &caller, &loaded.post, draft, &input)
     })
     .await?;
-    Ok(read::load(&app, &caller, id).await?.reply_to(&caller))
+    read::load(&app, &caller, id).await?.reply_to(&app, &caller).await
 }
 
 /// Delete content

@@ -2,6 +2,8 @@
 
 use domain::account::Account;
 use domain::api::ApiScope;
+use domain::approval::Approval;
+use domain::clearance::Obstacle;
 use domain::id::PostId;
 use domain::post::PostStatus;
 use domain::{Key, Mutation, Record};
@@ -61,8 +63,8 @@ pub(crate) struct PublishReply {
 
 /// Publish content
 ///
-/// Schedules it for now or for `scheduled_at`. If it needs approval, its status becomes `in_review` and it waits. The reply says
-/// who will publish it and whether they are online. Follow its `status`, or use a webhook.
+/// Schedules it for now or for `scheduled_at`. If it needs approval, its status becomes `in_review` and it waits. `stopped_by` also says
+/// if a client stops it. The reply says who will publish it and whether they are online. Follow its `status`, or use a webhook.
 #[utoipa::path(post, path = "/content/{id}/publish", tag = "Content", request_body = Option<PublishRequest>, params(
     ("id" = Uuid, Path), ("If-Match" = Option<String>, Header, description = "Only if it still has this `ETag`"),
 ), responses((status = 202, body = PublishReply), (status = 412, description = "It has changed", body = Problem)))]
@@ -88,7 +90,8 @@ pub(crate) async fn publish_content(
     let membership = caller.member_of(&app, loaded.org).await?;
     let seen = publishers::seen(&app, loaded.org).await?;
     let keys: Vec<Key> = loaded.post.draft.targets.iter().map(|target| Key::Account(target.account)).collect();
-    let mut sentences: Vec<String> = waiting_for(loaded.post.status).into_iter().map(str::to_owned).collect();
+    let obstacles = loaded.obstacles(&app).await?;
+    let mut sentences = Vec::from_iter(obstacles.of_post(id).map(|obstacle| waiting_for(obstacle).to_owned()));
     let mut publishers = Vec::new();
     for record in membership.records(&app, &keys).await? {
         let Record::Account(account) = record else { continue };
@@ -108,28 +111,40 @@ pub(crate) async fn publish_content(
             online: seen.map(|seen| seen.online),
             last_seen_at: seen.map(|seen| seen.at),
         };
-        sentences.push(sender.sentence(&account, &caller));
+        sentences.push(sender.sentence(&account, &caller, obstacles.of_client(id, account.id)));
         publishers.push(sender);
     }
-    let reply = PublishReply { content: loaded.view_for(&caller), publishers, message: sentences.join(" ") };
+    let reply =
+        PublishReply { content: loaded.view_for(&caller, &obstacles), publishers, message: sentences.join(" ") };
     Ok((StatusCode::ACCEPTED, axum::Json(reply)))
 }
 
-const fn waiting_for(status: PostStatus) -> Option<&'static str> {
-    match status {
-        PostStatus::InReview => Some("It is waiting for approval."),
-        PostStatus::ChangesRequested => Some("A reviewer requested changes, so it won't be published as it is."),
-        PostStatus::Rejected => Some("A reviewer rejected it, so it won't be published as it is."),
-        PostStatus::Held => Some("It is on hold until someone resumes it in the app."),
-        _ => None,
+const fn waiting_for(obstacle: Obstacle) -> &'static str {
+    match obstacle {
+        Obstacle::Deleted => "Something that it needs was deleted, so it won't be published as it is.",
+        Obstacle::ClientRejected { .. } => "The client asked for changes.",
+        Obstacle::NotSignedOff | Obstacle::MergeUnread | Obstacle::ChangedAfterSignOff => {
+            "It has changed, and waits until someone publishes it again."
+        }
+        Obstacle::Team(Approval::ChangesRequested) => {
+            "A reviewer requested changes, so it won't be published as it is."
+        }
+        Obstacle::Team(Approval::Rejected) => "A reviewer rejected it, so it won't be published as it is.",
+        Obstacle::Team(Approval::Held) | Obstacle::Held => "It is on hold until someone resumes it in the app.",
+        Obstacle::Team(_) => "It is waiting for approval.",
+        Obstacle::ClientAwaited { .. } => "It is waiting for the client's approval.",
     }
 }
 
 impl ContentSender {
-    fn sentence(&self, account: &Account, caller: &Caller) -> String {
+    fn sentence(&self, account: &Account, caller: &Caller, of_client: Option<Obstacle>) -> String {
         let name = &self.name;
         let handle = if caller.has(ApiScope::IdentitiesRead) { account.full_handle() } else { account.id.to_string() };
         match self.online {
+            _ if matches!(of_client, Some(Obstacle::ClientRejected { .. })) => format!(
+                "It won't go to {handle} until the client approves a changed version, or a person lifts the stop in the app."
+            ),
+            _ if of_client.is_some() => format!("It won't go to {handle} until the client approves it."),
             _ if self.kind == SenderKind::Manual => format!("A member has to post it to {handle} manually."),
             _ if !account.can_publish() => format!("{handle} must be reconnected before anything is published there."),
             Some(true) => format!("{name} will publish it to {handle}."),

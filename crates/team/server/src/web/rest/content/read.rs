@@ -7,10 +7,10 @@ use http::{HeaderValue, header};
 
 use crate::access::Caller;
 use crate::base::{App, Code, Error, Result};
-use crate::usecases::content::Reader;
 use crate::usecases::content::list::{ContentFilter, load_page};
-use crate::usecases::content::read::{self, RowHashes, locate, parse};
+use crate::usecases::content::read::{RowHashes, locate, parse};
 use crate::usecases::content::view::ContentView;
+use crate::usecases::content::{Reader, clearance};
 use crate::usecases::shapes::{Paging, bad_cursor, page, read_cursor, write_cursor};
 use crate::web::kit::{Path, Query};
 
@@ -29,8 +29,10 @@ pub(crate) async fn list_content(
     let after = filter.cursor.as_deref().map(|cursor| read_cursor(cursor).ok_or_else(bad_cursor)).transpose()?;
     let membership = caller.choose(&app, filter.organization_id).await?;
     let (posts, next) = load_page(&app, &membership, &filter, after, limit).await?;
+    let listed = Vec::from_iter(posts.iter().map(|loaded| &loaded.post));
+    let obstacles = clearance::obstacles(&app, membership.id(), &listed).await?;
     Ok(axum::Json(ContentList {
-        data: posts.into_iter().map(read::Loaded::view).collect(),
+        data: posts.into_iter().map(|loaded| loaded.view(&obstacles)).collect(),
         next_cursor: next.map(write_cursor),
     }))
 }
@@ -40,14 +42,16 @@ pub(crate) async fn list_content(
     responses((status = 200, body = ContentView, headers(("ETag" = String, description = "For `If-Match`")))))]
 pub(crate) async fn get_content(app: App, caller: Caller, Path(id): Path<PostId>) -> Result<Response> {
     let (org, found) = locate(&app, &caller, id).await?;
-    let key: RowHashes = (org, found.rows.iter().map(|row| row.hash).collect());
+    let key: RowHashes = (org, found.seq, found.rows.iter().map(|row| row.hash).collect());
     let (etag, body) = match app.state::<Reader>().replies.get(&key) {
         Some(reply) => reply,
         None => {
             let loaded = parse(org, &found.rows)?.ok_or(Code::NotFound)?;
             let etag = HeaderValue::from_str(&format!("\"{}\"", loaded.post.version));
             let etag = etag.map_err(|error| Error::internal("content", &error))?;
-            let body = serde_json::to_vec(&loaded.view()).map_err(|error| Error::internal("content", &error))?;
+            let obstacles = Box::pin(loaded.obstacles(&app)).await?;
+            let body =
+                serde_json::to_vec(&loaded.view(&obstacles)).map_err(|error| Error::internal("content", &error))?;
             let reply = (etag, Bytes::from(body));
             app.state::<Reader>().replies.insert(key, reply.clone());
             reply

@@ -79,5 +79,5 @@ async fn decide(
         Ok(vec![Mutation::Review { post, read, seen, verdict, note: note.to_owned() }])
     })
     .await?;
-    Ok(read::load(app, caller, post).await?.reply_to(caller))
+    read::load(app, caller, post).await?.reply_to(app, caller).await
 }

@@ -1,8 +1,9 @@
-//! `get_calendar` and `find_posts`.
+//! `get_calendar`, `find_posts` and `get_post`.
 
 use std::collections::BTreeMap;
 
 use agent_tools::{Days, FOUND_MAX, parse};
+use domain::clearance::{Obstacle, Obstacles};
 use domain::id::{AccountId, EntryId, QueueId};
 use domain::job::plus;
 use domain::post::{Content, Post};
@@ -16,7 +17,9 @@ use uuid::Uuid;
 use super::Agent;
 use super::tools::{instants, take_zone};
 use crate::base::{Error, Result};
+use crate::usecases::content::clearance;
 use crate::usecases::content::list::{self, ContentFilter};
+use crate::usecases::content::read;
 
 /// Texts are encrypted and have no index, so a call reads at most this many posts, newest first.
 const POSTS_MAX: usize = 5_000;
@@ -29,18 +32,20 @@ struct Line {
     post: domain::id::PostId,
     title: String,
     status: domain::post::PostStatus,
+    stopped_by: Option<&'static str>,
     persona: Option<domain::id::PersonaId>,
     accounts: Vec<AccountId>,
     due_at: Option<Timestamp>,
     zone: Option<String>,
 }
 
-impl From<Post> for Line {
-    fn from(post: Post) -> Self {
+impl Line {
+    fn of(post: Post, obstacles: &Obstacles) -> Self {
+        let stopped_by = obstacles.of_post(post.id).and_then(Obstacle::wire);
         let (due_at, zone) = post.schedule.map(|schedule| (schedule.at, schedule.zone)).unzip();
         let (title, persona) = (post.draft.shown_title(), post.draft.persona);
         let accounts = post.draft.targets.iter().map(|target| target.account).collect();
-        Self { post: post.id, title, status: post.status, persona, accounts, due_at, zone }
+        Self { post: post.id, title, status: post.status, stopped_by, persona, accounts, due_at, zone }
     }
 }
 
@@ -50,9 +55,10 @@ impl Agent {
         let (mut lines, mut after) = (Vec::new(), None);
         for _ in 0..POSTS_MAX / PAGE {
             let (page, next) = list::load_page(&self.app, &self.membership, filter, after, PAGE).await?;
-            lines.extend(
-                page.into_iter().map(|loaded| loaded.post).filter(|post| has_words(post, words)).map(Line::from),
-            );
+            let found: Vec<Post> =
+                page.into_iter().map(|loaded| loaded.post).filter(|post| has_words(post, words)).collect();
+            let obstacles = clearance::obstacles(&self.app, self.membership.id(), &Vec::from_iter(&found)).await?;
+            lines.extend(found.into_iter().map(|post| Line::of(post, &obstacles)));
             after = next;
             if after.is_none() || lines.len() > limit {
                 break;
@@ -61,6 +67,16 @@ impl Agent {
         let complete = after.is_none() && lines.len() <= limit;
         lines.truncate(limit);
         Ok((lines, complete))
+    }
+
+    pub(super) async fn get_post(&self, post: domain::id::PostId) -> Result<Value> {
+        let loaded = read::load(&self.app, &self.caller, post).await?;
+        let stopped_by = loaded.obstacles(&self.app).await?.of_post(post).and_then(Obstacle::wire);
+        let mut described = agent_tools::describe_post(&loaded.post);
+        if let Some(fields) = described.as_object_mut() {
+            fields.insert("stopped_by".to_owned(), json!(stopped_by));
+        }
+        Ok(described)
     }
 
     pub(super) async fn find_posts(&self, text: &str) -> Result<Value> {

@@ -20,7 +20,6 @@ use uuid::Uuid;
 use super::Agent;
 use crate::access::api_tokens::missing_scope;
 use crate::base::{Code, Error, Result, id};
-use crate::usecases::content::read;
 use crate::usecases::write;
 
 /// `agent_tools` fails only for wrong arguments.
@@ -60,10 +59,7 @@ impl Agent {
                 Tool::ListTrends => Ok(topics(&self.workspace().await?)),
                 Tool::GetCalendar => self.calendar(arguments).await,
                 Tool::FindPosts => self.find_posts(&parse::<Search>(arguments)?.text).await,
-                Tool::GetPost => {
-                    let loaded = read::load(&self.app, &self.caller, parse::<GetPost>(arguments)?.post).await?;
-                    Ok(agent_tools::describe_post(&loaded.post))
-                }
+                Tool::GetPost => self.get_post(parse::<GetPost>(arguments)?.post).await,
                 Tool::ListIdeas => self.ideas().await,
                 Tool::GetInsights => self.insights(arguments).await,
                 Tool::GetBestTimes => self.best_times(arguments).await,

@@ -12,6 +12,8 @@ fn table() -> Vec<(&'static str, &'static str, [u16; 8])> {
     let writers = |status, anonymous| [status, status, status, status, 403, 403, 404, anonymous];
     vec![
         ("GET /phone", "", [303; 8]),
+        ("GET /phone/join", "", [200, 200, 200, 200, 200, 200, 200, 303]),
+        ("POST /phone/join", "invitation=", [200, 200, 200, 200, 200, 200, 200, 303]),
         ("GET /phone/assets/{name}", "", [200; 8]),
         ("GET /phone/{org}/manifest", "", [200; 8]),
         ("GET /phone/{org}/sign-in", "", [303; 8]),
