@@ -5,6 +5,7 @@ mod exports;
 mod leaving;
 mod many;
 mod plant;
+mod rejected;
 mod reviews;
 mod same_file;
 

@@ -77,7 +77,6 @@ macro_rules! commands {
             alarms::GetPhonePosts => alarms::PhonePosts, "get_phone_posts", Reads[Vault];
             alarms::SetPhonePosts => alarms::PhonePosts, "set_phone_posts", Writes[Vault];
             alarms::SendToPhone => (), "send_to_phone", Writes[Vault];
-
             // backups
             backup::GetBackupStatus => backup::BackupStatus, "get_backup_status", Reads[Backup, Program, Vault];
             backup::SetUpBackups => (), "set_up_backups", Writes[Backup];
@@ -328,7 +327,6 @@ macro_rules! commands {
             replies::CheckReply => replies::ReplyCount, "check_reply", Reads[];
             replies::DraftReply => assistant::Suggestions, "draft_reply", Writes[];
             replies::ActOnMessage => (), "act_on_message", Writes[Inbox];
-
             // snippets
             language::DetectLanguage => language::DetectedLanguage, "detect_language", Reads[Program];
             cards::ReadCard => domain::post::Card, "read_card", Writes[];
@@ -337,7 +335,6 @@ macro_rules! commands {
             contacts::DeleteContact => program::Saved, "delete_contact", Writes[Documents];
             people::FindPeople => people::PeopleFound, "find_people", Reads[];
             hashtags::FindHashtags => Vec<hashtags::HashtagFound>, "find_hashtags", Reads[];
-
             snippets::ListSnippets => Vec<domain::snippet::Snippet>, "list_snippets", Reads[Snippets];
             snippets::SaveSnippet => snippets::SnippetSaved, "save_snippet", Writes[Snippets];
             snippets::DeleteSnippet => program::Saved, "delete_snippet", Writes[Snippets];
@@ -501,7 +498,6 @@ macro_rules! commands {
             teams::Attend => (), "attend", Writes[];
             teams::ListPresent => Vec<teams::Present>, "list_present", Reads[Presence, Team];
             teams::SettleMerge => posts::Written, "settle_merge", Writes[Posts];
-
             // approval
             approvals::ListChains => approvals::Chains, "list_chains", Reads[Team];
             approvals::SaveChain => approvals::ChainSaved, "save_chain", Writes[Team, Posts];

@@ -1,4 +1,4 @@
-//! A client stops a scheduled post, which a scheduler may already have, and then approves it in time or too late.
+//! A client stops a scheduled post, which a scheduler may already have, and it is let go in time or too late.
 
 use anyhow::{Result, bail, ensure};
 use serde_json::{Value, json};
@@ -9,7 +9,8 @@ use super::time::{MINUTE, SECOND};
 use super::world::{ADA, Outcome, World};
 
 const REQUIRE: &str = "require_client_approval";
-const ANSWER: &str = "import_review";
+pub const ANSWER: &str = "import_review";
+pub const LIFT: &str = "lift_client_stop";
 
 impl World {
     pub fn ask_the_client(&mut self) -> Result<()> {
@@ -17,6 +18,9 @@ impl World {
             json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [self.account] });
         self.succeed("save_persona", json!({ "text": text }))?;
         let persona = self.read(ADA, "list_personas", json!({}))?[0]["persona"]["id"].take();
+        if self.random.percent(70) {
+            return self.meet_a_rejection(persona);
+        }
         let item = self.write(ADA, self.choose(&[Shape::Text, Shape::Text, Shape::Thread]))?;
         self.set_remote_scheduling(ADA, self.hands_over)?;
         let due = self.schedule_in(ADA, item, 20 * MINUTE)?;
@@ -41,16 +45,19 @@ impl World {
             self.step(180 * MINUTE)?;
         }
         let effect = if is_late { Effect::None } else { Effect::Release(&[REQUIRE, ANSWER]) };
-        self.act(ADA, item, ANSWER, json!({ "review": sent["review"], "approved": [1] }), effect)?;
+        match name {
+            REQUIRE => self.act(ADA, item, ANSWER, json!({ "review": sent["review"], "approved": [1] }), effect)?,
+            _ => self.act(ADA, item, LIFT, json!({ "post": self.items[item].id }), effect)?,
+        };
         if is_late { self.let_a_minute_pass() } else { self.expect_out(item) }
     }
 
-    fn succeed(&mut self, name: &'static str, body: Value) -> Result<Value> {
+    pub fn succeed(&mut self, name: &'static str, body: Value) -> Result<Value> {
         let Outcome::Done(reply) = self.command(ADA, name, "", body)? else { bail!("{name} failed") };
         Ok(reply)
     }
 
-    fn let_a_minute_pass(&mut self) -> Result<()> {
+    pub fn let_a_minute_pass(&mut self) -> Result<()> {
         [1, 6, 31, 31].into_iter().try_for_each(|seconds| self.step(seconds * SECOND))
     }
 }

@@ -22,6 +22,7 @@ mod postiz;
 mod posts;
 mod process;
 mod progress;
+mod rejections;
 mod replies;
 mod reposts;
 mod scenario;
@@ -54,6 +55,8 @@ const FAULTS: &[(Planted, Opening)] = &[
     (Planted::RepeatedReplyIsNew, Opening::Reply),
     (Planted::EscapedPollIsAbsent, Opening::HandOver),
     (Planted::SimilarIsAbsent, Opening::Similar),
+    (Planted::RejectionLapses, Opening::Client),
+    (Planted::ApproveAllEndsRejection, Opening::Client),
     (Planted::ClockPauseStays, Opening::Behind(Obstacle::ClockStep)),
     (Planted::SlowServerNeverSends, Opening::Behind(Obstacle::SlowServer)),
     (Planted::RefusedAccountStaysHealthy, Opening::Behind(Obstacle::AccountRefused)),

@@ -32,7 +32,7 @@ pub enum Opening {
     Repost,
     /// A post comes due while a lasting fault is in its way.
     Behind(Obstacle),
-    /// A post waits for the client's approval.
+    /// A post waits for the client's approval, or the client rejects it.
     Client,
 }
 
