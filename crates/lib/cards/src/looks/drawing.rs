@@ -29,6 +29,7 @@ const BORDER: f32 = 13.0;
 const WHITE_PAPER: Rgb = [255, 253, 248];
 /// The lightness of the strongest fill, on which dark lines still show.
 const FILL_LIGHTNESS: f32 = 0.68;
+const ACCENT_CONTRAST_MAX: f32 = 2.4;
 /// A lighter red is pink.
 const RED_LIGHTNESS: f32 = 0.54;
 
@@ -99,7 +100,9 @@ impl Sheet<'_> {
             self.fill(star(at(centre), radius * height, radius * height * 0.3, 4), tone.stress);
         }
         let [accent, strong, tint] = fills(&self.palette, 0.17);
-        let mut fills = [accent, strong, mix(tint, WHITE_PAPER, 0.75)];
+        // an icon in one strong colour is a blob
+        let main = if contrast(accent, WHITE_PAPER) > ACCENT_CONTRAST_MAX { WHITE_PAPER } else { accent };
+        let mut fills = [main, strong, mix(tint, WHITE_PAPER, 0.75)];
         for (icon, place) in icons.iter().zip(STICKERS) {
             let place = Place { centre: at(place.centre), side: place.side * height, degrees: place.degrees * mirror };
             self.stroke(place.of(&icon.lines), WHITE_PAPER, 2.0 * BORDER);

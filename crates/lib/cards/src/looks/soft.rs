@@ -155,7 +155,7 @@ impl Style for Soft {
             sheet.fill(hill(card, y - 10.0, 20.0, 2.6), honey);
             sheet.fill(hill(card, y + 10.0, 16.0, 0.5), own);
             sheet.footer(top, tone);
-            sheet.write_alone(between(MARGIN, top.bottom() + 20.0, safe.width - MARGIN, y - 64.0), sheet.manner(tone));
+            sheet.write_alone(between(MARGIN, top.bottom() + 48.0, safe.width - MARGIN, y - 56.0), sheet.manner(tone));
         } else if sheet.composition(2) == 0 {
             let rise = safe.height * 0.2;
             let y = safe.bottom() - rise;

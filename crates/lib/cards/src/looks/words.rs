@@ -53,9 +53,10 @@ impl<'a> Words<'a> {
 
     pub fn emblem(&self) -> Option<Emblem<'_>> {
         let short = |id| self.field(id).first().map(String::as_str).filter(|text| text.chars().count() <= EMBLEM_MAX);
-        let amount = short("price").map(Emblem::Price).or(short("figure").map(Emblem::Figure));
         let drawing = (!self.icons.is_empty()).then_some(Emblem::Drawing(&self.icons));
-        amount.or(drawing).or(self.step.map(Emblem::Step))
+        let price = short("price").map(Emblem::Price);
+        // a price alone doesn't show what it is for
+        short("figure").map(Emblem::Figure).or(drawing).or(price).or(self.step.map(Emblem::Step))
     }
 }
 

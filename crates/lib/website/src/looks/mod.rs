@@ -113,6 +113,8 @@ impl Shade {
             _ if !colours::is_colourful(colour) => Self::Black,
             _ if lightness < 0.25 => Self::Dark,
             35.0..52.0 if (0.35..0.75).contains(&saturation) && lightness < 0.7 => Self::Gold,
+            // a strong yellow is light without being pale
+            40.0..65.0 if saturation > 0.9 && lightness < 0.8 => Self::Hot,
             _ if saturation < 0.35 || lightness > 0.7 => Self::Gentle,
             ..65.0 | 345.0.. if saturation > 0.65 && lightness > 0.38 => Self::Hot,
             170.0..250.0 => Self::Blue,

@@ -32,6 +32,7 @@ fn the_headings_type_suggests_a_look() {
 fn the_font_outweighs_the_kind_of_business_which_outweighs_the_colours() {
     let red = ".btn{background:#e21}";
     assert_eq!(suggested(red, "WebSite"), Some(Look::Poster));
+    assert_eq!(suggested(".btn{background:#ffdd66}", "WebSite"), Some(Look::Poster));
     assert_eq!(suggested(red, "Bakery"), Some(Look::Soft));
     assert_eq!(suggested(&format!("{red} h1{{font-family:'Playfair Display'}}"), "Bakery"), Some(Look::Editorial));
     assert_eq!(suggested(".btn{background:#124} h1{color:#c9a227}", "WebSite"), Some(Look::Classic));
