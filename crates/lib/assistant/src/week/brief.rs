@@ -62,13 +62,14 @@ const FIELDS: &str = "\
 - `card`: `headline` (up to 60 characters), `stress` (the word or two of it that matter most) and, only if needed, `text` (up to 80, \
 line breaks are kept), `price` (only the amount) for an offer, `date` and `place` for an event, or `items` (a numbered list of up to 5 \
 short lines, so not for hours or prices). A quotation's `headline` is the exact words (up to 140 characters), and `author` who said them.
-- `icon`: in a card or a slide without a photo, the names of three Phosphor icons that show its subject, best first, as in \"bread, grains, oven\".
+- `icon`: in a card or a slide without a photo, the names of three or four Phosphor icons, which are drawn together as one scene: its subject first, then different things that go with it, as in \"bread, grains, oven\". Name everyday objects that look right for this business, not symbols, and lead each post with another.
 - `slides`: each has a `headline` (up to 50 characters) and a `text` (up to 140) that says more than it. Some networks show them as a thread.
 - `shot`: for a post without a photo, the one photo that the owner could take for it with a phone, in a few words.
 - Leave out the fields that a post doesn't need.";
 
 const PHOTO_LISTS: &str = r#"
   "general": ["the numbers of all good photos that suit any post: the place, a texture, the work; never a named person or a particular product"],
+  "backdrops": ["the numbers of photos that could lie darkened behind any post's words: you can see that they show no person and no lettering"],
   "poor": ["the numbers of photos that are blurred, clipped, overexposed or screenshots, or have lettering"],"#;
 
 fn slot(local: DateTime) -> String {

@@ -5,6 +5,7 @@ use assistant::week::{Checker, Photo, Plan, Week};
 use assistant::week_plan::{self, Photos};
 use domain::assist::Problem;
 use domain::id::MediaId;
+use domain::looks::Layout;
 use serde_json::{Value, json};
 
 const SHOP: u32 = 1001;
@@ -128,6 +129,17 @@ fn only_good_general_photos_are_borrowed_and_unused_ones_first() {
     let quoted = json!({ "card": { "headline": "The best rye", "author": "Helen Marsh" } });
     let person = json!({ "format": "person", "card": "Meet Tom" });
     assert_eq!(covers(&pictures_of(above, json!([quoted, person]))), [None, None]);
+}
+
+#[test]
+fn a_backdrop_comes_after_an_unused_photo_and_may_lie_behind_a_quotation() {
+    let above = json!({ "general": [SHOP], "backdrops": [SHOP, PRIYA, RYE] });
+    let card = json!({ "card": { "headline": "Baked at dawn", "icon": "bread" } });
+    let quoted = json!({ "card": { "headline": "The best rye", "author": "Helen Marsh" } });
+    let week = pictures_of(above, json!([card, card, quoted, card, card, card, card]));
+    assert_eq!(covers(&week), [Some(SHOP), None, Some(SHOP), None, Some(SHOP), None, None]);
+    let backdrops: Vec<usize> = (0..7).filter(|at| week[*at].design.layout == Some(Layout::Backdrop)).collect();
+    assert_eq!(backdrops, [2, 4]);
 }
 
 #[test]

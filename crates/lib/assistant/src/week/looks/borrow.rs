@@ -12,6 +12,8 @@ use crate::week_plan::Photos;
 
 /// A photo that is in so many of a plan's posts isn't borrowed again.
 const USES_MAX: usize = 2;
+/// A backdrop is darkened and cropped anew each time, so a repeat shows less.
+const BACKDROP_USES_MAX: usize = 3;
 
 /// The photos that no other post of these weeks shows.
 #[derive(Debug)]
@@ -25,6 +27,7 @@ pub(super) struct Lender<'a> {
     posts: &'a [Wanted<'a>],
     /// The writer's list, without what can't be general.
     general: Option<Vec<&'a Photo>>,
+    backdrops: Vec<&'a Photo>,
     by_rule: Photos,
     /// Each photo that is shown, after its post's position.
     uses: Vec<(usize, MediaId)>,
@@ -61,35 +64,48 @@ impl<'a> Lender<'a> {
         let is_portrait = |photo: &Photo| {
             posts.iter().any(|one| one.post.format == Some(Format::Person) && one.post.photo == Some(photo.number))
         };
-        let general = remarks.general.as_ref().map(|numbers| {
+        let usable = |numbers: &Vec<u32>| {
             let good = numbers.iter().filter(|number| !remarks.poor.contains(number));
             let free = good.filter_map(|number| week.photo(*number)).filter(|photo| media.contains(&photo.media));
             free.filter(|photo| !is_portrait(photo) && !is_particular(week, photo)).collect()
-        });
-        Self { posts, general, by_rule, uses }
+        };
+        let general = remarks.general.as_ref().map(usable);
+        Self { posts, general, backdrops: usable(&remarks.backdrops), by_rule, uses }
     }
 
     /// A photo for the post at this position: an unused one while there is any, and never that of a neighbour. A slide with an
     /// icon is better off with that than with a repeat.
     pub(super) fn lend(&mut self, at: usize, may_repeat: bool) -> Option<MediaId> {
         let topic = self.posts.get(at).filter(|wanted| !is_about_a_person(wanted))?.topic;
+        let media = match &self.general {
+            Some(general) => self.least_used(general, at, if may_repeat { USES_MAX } else { 1 })?,
+            None => self.by_rule.general(topic)?,
+        };
+        Some(self.note(at, media))
+    }
+
+    /// It shows nobody, so it suits a quotation too.
+    pub(super) fn lend_backdrop(&mut self, at: usize) -> Option<MediaId> {
+        let media = self.least_used(&self.backdrops, at, BACKDROP_USES_MAX)?;
+        Some(self.note(at, media))
+    }
+
+    fn least_used(&self, photos: &[&Photo], at: usize, uses_max: usize) -> Option<MediaId> {
+        let topic = self.posts.get(at)?.topic;
         let rank = |photo: &Photo| {
             let users = self.uses.iter().filter(|(_, media)| *media == photo.media);
             let users: Vec<usize> = users.map(|(post, _)| *post).collect();
-            let uses_max = if may_repeat { USES_MAX } else { 1 };
             let is_free = users.len() < uses_max && users.iter().all(|post| post.abs_diff(at) > 1);
             let is_from_elsewhere = photo.page.is_empty() || photo.page != topic.url;
             is_free.then_some((users.len(), is_from_elsewhere))
         };
-        let media = match &self.general {
-            Some(general) => {
-                let ranked = general.iter().filter_map(|photo| Some((rank(photo)?, photo.media)));
-                ranked.min_by_key(|(rank, _)| *rank)?.1
-            }
-            None => self.by_rule.general(topic)?,
-        };
+        let ranked = photos.iter().filter_map(|photo| Some((rank(photo)?, photo.media)));
+        ranked.min_by_key(|(rank, _)| *rank).map(|(_, media)| media)
+    }
+
+    fn note(&mut self, at: usize, media: MediaId) -> MediaId {
         self.by_rule.remove(media);
         self.uses.push((at, media));
-        Some(media)
+        media
     }
 }

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use domain::document::planned_draft::Topic;
 use domain::id::MediaId;
 use domain::image_cards::Slide;
-use domain::looks::Design;
+use domain::looks::{Design, Layout};
 
 use self::borrow::Lender;
 pub use self::borrow::Spare;
@@ -25,6 +25,8 @@ pub struct Remarks {
     pub business: String,
     /// The photos that suit any post, by number. `None` if the writer doesn't say.
     pub general: Option<Vec<u32>>,
+    /// The photos without people or lettering, on which words may lie, by number. Sendoff itself misses too many faces.
+    pub backdrops: Vec<u32>,
     /// The photos that are blurred, clipped or lettered, by number.
     pub poor: Vec<u32>,
 }
@@ -118,7 +120,14 @@ pub fn pictures(week: &Week, remarks: &Remarks, spare: Spare, posts: &[Wanted<'_
     for (at, picture) in pictures.iter_mut().enumerate() {
         let of_a_point = picture.slides.iter().rev().find_map(|slide| slide.photo);
         if let Some(first) = picture.slides.first_mut().filter(|first| first.photo.is_none()) {
-            first.photo = lender.lend(at, picture.design.icon.is_empty()).or(of_a_point);
+            first.photo = lender.lend(at, false);
+            if first.photo.is_none() {
+                first.photo = lender.lend_backdrop(at);
+                picture.design.layout = first.photo.map(|_| Layout::Backdrop);
+            }
+            if first.photo.is_none() {
+                first.photo = lender.lend(at, picture.design.icon.is_empty()).or(of_a_point);
+            }
         }
     }
     for (at, picture) in pictures.iter_mut().enumerate() {
