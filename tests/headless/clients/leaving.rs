@@ -55,6 +55,9 @@ fn lose_a_persona(sweeps: bool) {
     let Agency { ada, ben, cafe, manager, .. } = &agency;
     let owner = Sweep::new(ada, &server);
     let (gym, team) = (Gym::plant(&owner), &owner.organisation);
+    // nobody downloads a deleted file, such as a card that was replaced
+    let library = query(ada, "SELECT id, id FROM media WHERE NOT deleted");
+    let files = Vec::from_iter(library.into_iter().map(|(file, _)| file).filter(|file| gym.ids.contains(file)));
     let gets_everything = || {
         agency.grant(manager, &[cafe, &gym.persona]);
         until_none(ben, "what hasn't arrived", |seen| {
@@ -62,7 +65,7 @@ fn lose_a_persona(sweeps: bool) {
             let markers =
                 gym.markers.iter().filter(|marker| !["zenithlink", "zenithversion"].contains(&marker.as_str()));
             let markers = markers.filter(|marker| !seen.0.iter().any(|(_, text)| text.contains(*marker)));
-            markers.chain(gym.ids.0["media"].iter().filter(|file| !has_file(ben, team, file))).cloned().collect()
+            markers.chain(files.iter().filter(|file| !has_file(ben, team, file))).cloned().collect()
         });
     };
     gets_everything();
@@ -143,7 +146,7 @@ fn lose_a_persona(sweeps: bool) {
     // a creator can't read direct messages, their replies or those replies' images
     agency.grant(&json!("creator"), &[cafe, &gym.persona]);
     until_none(ben, "what is left of direct messages", |seen| seen.traces("zenithdirect"));
-    assert_eq!(gym.ids.0["media"].iter().filter(|file| !has_file(ben, team, file)).count(), 1);
+    assert_eq!(files.iter().filter(|file| !has_file(ben, team, file)).count(), 1);
 
     // all of his unsent work has arrived
     ada.reads(post.as_str().unwrap(), "Quinces");
