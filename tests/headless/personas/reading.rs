@@ -22,7 +22,7 @@ const UNSCOPED: &str = "
     get_reply_form check_reply detect_language list_plugins detect_bursts read_video get_video_preview
     get_subtitles get_video_tools get_ffmpeg
     encode_progress export_attachment get_video_frame get_teams team_sign_in_progress open_account prove_factor
-    get_server_email
+    get_server_email get_client_guests
     get_machines get_team list_unsent list_invitations list_publishers list_devices list_present list_chains
     get_approval get_single_sign_on list_identity_providers get_sign_in_policy get_scim export_my_data
     prove_factor_at get_privacy preview_retention export_organisation list_api_tokens list_connected_apps
