@@ -95,7 +95,7 @@ fn a_caption_file_is_measured_by_its_words() {
 }
 
 #[test]
-fn offline_words_outlast_a_colleagues_paste_whoever_syncs_first() {
+fn offline_words_outlast_a_colleagues_paste() {
     let Some(mut server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);
     set_up(&ada, &["linkedin"]);

@@ -157,7 +157,7 @@ fn Content(props: &ContentProps) -> Html {
                     <Section title={t.approvals.sent_back()} note={sent_back.len()}>{ rows(&sent_back, &personas) }</Section>
                 }
                 if !displaced.is_empty() {
-                    <Section title={t.week_plan.displaced()} note={displaced.len()}>
+                    <Section title={t.week_plan.displaced()} note={displaced.len()} class="displaced-drafts">
                         <p class="sm muted">{ t.week_plan.displaced_text() }</p>
                         { rows(&displaced, &personas) }
                     </Section>

@@ -71,13 +71,14 @@ impl Post {
         self.support.iter().any(is_from_it)
     }
 
-    /// Whether it only tidies the owner's `own` words: it quotes them, and says at least half of them itself.
+    /// Whether it only tidies the owner's `own` words: it quotes them, and either keeps half of them or is mostly cut from them.
     pub fn polishes(&self, own: &Topic) -> bool {
         // a question or a lead-in isn't the owner's
-        let theirs = own.source.text.lines().filter(|line| *line != own.origin && !line.ends_with(':'));
-        let said = stems(&self.words());
-        let (kept, lost): (Vec<_>, Vec<_>) = theirs.flat_map(stems).partition(|stem| said.contains(stem));
-        self.quotes(&own.source.text) && kept.len() >= lost.len()
+        let lines = own.source.text.lines().filter(|line| *line != own.origin && !line.ends_with(':'));
+        let theirs: HashSet<String> = lines.flat_map(stems).collect();
+        let written = stems(&self.text);
+        let shared = written.iter().filter(|stem| theirs.contains(*stem)).count();
+        self.quotes(&own.source.text) && 2 * shared >= theirs.len().min(written.len().max(1))
     }
 }
 
