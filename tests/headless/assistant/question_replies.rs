@@ -27,6 +27,7 @@ const REPLIES: &[&str] = &[
     "> 1. {q1}\n> 2. {q2}\n> 3. {q3}\n\n1. {1}\n2. {2}\n3. {3}",
     "> 1. {q1}\n1. {1}\n> 2. {q2}\n2. {2}\n> 3. {q3}\n3. {3}",
     "1. {1}\n-----\n2. {2}\n___\n3. {3}\n---\nThis email is confidential.",
+    "1. {1}\n2. {2}\n1. Make that four days.\n3. {3}\n4. We close early on Friday.",
     "Here they come:\n\n{1}\n{2}\n{3}\n\nAda Lovelace | Baker\n0171 555 0199",
     "1. {1}\n2. {2}\n3. {3}\nGesendet mit der Mail App",
     "[11:00, 04/01/2027] Ada: 1. {1}\n2. {2}\n3. {3}\n[11:01, 04/01/2027] Ada: This message was deleted\n\

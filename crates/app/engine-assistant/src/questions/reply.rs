@@ -142,6 +142,14 @@ fn unfolded<'a>(line: &Line<'a>, count: usize) -> Option<Vec<Line<'a>>> {
     Some(text.lines().map(|text| Line { text: text.to_owned(), ..line.clone() }).collect())
 }
 
+/// Whether the numbered line at `at` follows a colon, or is a 1 that a 2 follows.
+fn starts_list(lines: &[Line<'_>], at: usize, bare: bool) -> bool {
+    let (before, rest) = lines.split_at_checked(at).unwrap_or_default();
+    let is_announced = before.iter().rfind(|line| !line.text.is_empty()).is_some_and(|line| line.text.ends_with(':'));
+    let numbers = rest.iter().filter_map(|line| Some(number(&line.text, bare)?.0));
+    is_announced || numbers.take(2).eq([1, 2])
+}
+
 fn by_number<'a>(lines: &[Line<'a>], numbers: &Numbered<'a>) -> Vec<Block<'a>> {
     let bare = !starts(lines, 1, false) && starts(lines, 1, true) && starts(lines, 2, true);
     let is_folded = !starts(lines, 2, bare);
@@ -150,19 +158,24 @@ fn by_number<'a>(lines: &[Line<'a>], numbers: &Numbered<'a>) -> Vec<Block<'a>> {
         .flat_map(|line| unfolded(line, numbers.len()).filter(|_| is_folded).unwrap_or_else(|| vec![line.clone()]));
     let lines: Vec<Line<'a>> = lines.collect();
     let (mut blocks, mut next_item) = (Vec::<Block<'a>>::new(), None);
+    // a correction such as "1. Make that four", or a point of the client's own, belongs to no answer
+    let mut is_stray = false;
     for (at, line) in lines.iter().enumerate() {
         if let Some((number, text)) = number(&line.text, bare) {
             // a list inside an answer starts with a number that is taken, and goes on while its numbers come again
             let is_item = next_item == Some(number) && starts(lines.get(at + 1..).unwrap_or_default(), number, bare);
             let question =
                 numbers.get(&number).filter(|one| !is_item && blocks.iter().all(|(other, _)| other.id != one.id));
-            next_item = number.checked_add(1).filter(|_| question.is_none());
+            let is_listed = next_item == Some(number) || starts_list(&lines, at, bare);
+            // a higher number may be a date or an amount that a wrapped line begins with
+            is_stray = question.is_none() && (is_stray || (!is_listed && usize::from(number) <= numbers.len() + 1));
+            next_item = number.checked_add(1).filter(|_| question.is_none() && !is_stray);
             if let Some(question) = question {
                 blocks.push((*question, vec![Line { text: text.to_owned(), ..line.clone() }]));
                 continue;
             }
         }
-        if let Some((_, own)) = blocks.last_mut() {
+        if let Some((_, own)) = blocks.last_mut().filter(|_| !is_stray) {
             own.push(line.clone());
         }
     }
