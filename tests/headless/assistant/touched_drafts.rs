@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use testkit::{TeamServer, until};
 
 use super::Scene;
-use super::week_plan::{drafts, edit, list, next_week, plan, schedule, set_up};
+use super::week_plan::{drafts, edit, list, next_week, plan, schedule, set_up, stored};
 use crate::ada::{Program, ask};
 use crate::teams::{PATIENCE, bakery};
 
@@ -62,6 +62,23 @@ fn drafts_that_the_client_saw_outlast_a_paste_and_are_scheduled_as_the_client_an
         json!([[posts[0]], posts[1], [posts[2]]]),
         "{done}"
     );
+}
+
+#[test]
+fn a_draft_with_a_new_title_or_label_outlasts_a_paste() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["linkedin"]);
+    plan(&scene.laptop);
+    let week = drafts(&scene.laptop);
+    for (draft, field, value) in [(&week[0], "title", json!("Mine")), (&week[1], "labels", json!(["Spring"]))] {
+        let mut post = stored(&scene.laptop, draft);
+        post["draft"][field] = value;
+        scene.ask("edit_draft", json!({ "post": draft["post"], "read": post["version"], "draft": post["draft"] }));
+    }
+    let posts = [post(&week[0], "Rye", RYE), post(&week[1], "Terrace", TERRACE), post(&week[2], "Gifts", VOUCHERS)];
+    paste(&scene.laptop, &posts);
+    let texts: Value = drafts(&scene.laptop).iter().take(3).map(|draft| draft["text"].clone()).collect();
+    assert_eq!(texts, json!([week[0]["text"], week[1]["text"], VOUCHERS]));
 }
 
 #[test]

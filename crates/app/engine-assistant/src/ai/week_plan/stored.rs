@@ -4,17 +4,20 @@ use std::collections::BTreeSet;
 
 use assistant::week_plan::current;
 use contract::ApiError;
+use contract::program::Language;
+use domain::document::campaign::Campaign;
 use domain::document::client_decisions::ClientDecisions;
-use domain::document::planned_draft::{PictureKind, PlannedDraft, Proposal, Topic};
+use domain::document::planned_draft::{Format, PictureKind, PlannedDraft, Proposal, Topic};
 use domain::document::{Document, Typed};
 use domain::hash::ContentHash;
 use domain::id::{AccountId, PersonaId, PostId};
 use domain::mutation::When;
 use domain::post::{Draft, Image, Post, PostStatus};
 use domain::schedule::Schedule;
-use domain::{Mutation, Reject};
+use domain::{Key, Mutation, Record, Reject};
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
+use engine_insights::best_times::format_label;
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 
@@ -58,6 +61,8 @@ pub(super) struct Entry {
     pub has_chosen_picture: bool,
     /// It was sent to the client, whatever they answered.
     pub was_sent: bool,
+    /// Somebody gave it another title or a label, which is no edit of the post either.
+    pub is_renamed: bool,
 }
 
 impl Entry {
@@ -73,6 +78,7 @@ impl Entry {
             post,
             has_chosen_picture: false,
             was_sent: false,
+            is_renamed: false,
         })
     }
 
@@ -88,9 +94,10 @@ impl Entry {
         self.proposal.hash != Proposal::hash_of(&self.post.draft)
     }
 
-    /// Nobody has kept, edited, scheduled or discarded it, chosen its picture or sent it to the client.
+    /// Nobody has kept, edited, renamed, scheduled or discarded it, chosen its picture or sent it to the client.
     pub(super) fn is_untouched(&self) -> bool {
-        self.is_open() && !self.planned.kept && !self.is_edited() && !self.has_chosen_picture && !self.was_sent
+        let is_changed = self.is_edited() || self.has_chosen_picture || self.is_renamed;
+        self.is_open() && !self.planned.kept && !is_changed && !self.was_sent
     }
 
     pub(super) fn is_unwritten(&self) -> bool {
@@ -149,6 +156,29 @@ impl Entry {
     }
 }
 
+/// Whether its title or one of its labels isn't the plan's own.
+#[boxed::boxed]
+async fn is_renamed(engine: &Engine, entry: &Entry) -> Result<bool, ApiError> {
+    let draft = &entry.post.draft;
+    let topic = &entry.proposal.topic;
+    let mut planned = vec![agent_tools::MARK.to_owned()];
+    if let Some(idea) = topic.idea
+        && let Some(Record::Idea(idea)) = engine.store.record(Key::Idea(idea)).await.map_err(storage)?
+    {
+        planned.extend(idea.text.tags);
+    }
+    if let Some(campaign) = topic.campaign {
+        planned.extend(engine.document::<Campaign>(campaign).await?.map(|campaign| campaign.text.label));
+    }
+    let has_own_label = draft.labels.iter().any(|label| !planned.contains(label) && !is_format(label));
+    Ok(has_own_label || draft.title != topic.source.title)
+}
+
+/// A colleague may plan in another language.
+fn is_format(label: &str) -> bool {
+    Language::all().any(|language| Format::ALL.iter().any(|format| format_label(language, *format) == label))
+}
+
 async fn with_posts(engine: &Engine, documents: Vec<Typed<PlannedDraft>>) -> Result<Vec<Entry>, ApiError> {
     let ids: Vec<PostId> = documents.iter().filter_map(|document| document.text.post).collect();
     let mut posts = engine.store.posts(&ids).await.map_err(storage)?;
@@ -162,6 +192,7 @@ async fn with_posts(engine: &Engine, documents: Vec<Typed<PlannedDraft>>) -> Res
             entry.has_chosen_picture = engine_cards::has_chosen_picture(engine, entry.post.id, &entry.proposal).await?;
             let decisions = engine.document::<ClientDecisions>(ClientDecisions::id_of(entry.post.id, entry.persona));
             entry.was_sent = decisions.await?.is_some_and(|decisions| !decisions.text.entries.is_empty());
+            entry.is_renamed = is_renamed(engine, entry).await?;
         }
     }
     Ok(entries)
