@@ -377,6 +377,7 @@ impl Scene {
             ("list_webhook_deliveries", json!({ "webhook": NOBODY })),
             ("retry_webhook_delivery", json!({ "webhook": NOBODY, "id": NOBODY })),
             ("get_phone_link", json!({})),
+            ("get_server_email", json!({})),
             ("list_guests", json!({})),
             ("list_guest_links", json!({ "post": self.post })),
             ("ask_guest", json!({ "post": self.post, "person": NOBODY })),
