@@ -7,6 +7,8 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
+use crate::notes::ImportNote;
+
 /// Whether a note in the calendar shows a holiday or an event of a persona's dates. Such a note is computed, and can't be edited.
 pub fn is_computed(entry: &Entry) -> bool {
     entry.created_at == Timestamp::UNIX_EPOCH
@@ -168,37 +170,6 @@ pub struct CalendarSaved {
     pub notes: Vec<ImportNote>,
     /// To take it back, pass each to `undo`, in this order.
     pub undo: Vec<u64>,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct ImportNote {
-    pub kind: ImportNoteKind,
-    /// A sentence in the user's language, which names the event.
-    pub message: String,
-}
-
-impl ImportNote {
-    pub const fn new(kind: ImportNoteKind, message: String) -> Self {
-        Self { kind, message }
-    }
-}
-
-/// In the order in which they are listed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-#[non_exhaustive]
-pub enum ImportNoteKind {
-    /// The calendar has another time zone now, or an event was converted to it.
-    Zone,
-    Unreadable,
-    Removed,
-    Renamed,
-    Moved,
-    /// Its place, its description or its end.
-    Edited,
-    Added,
-    Private,
 }
 
 /// Checks a subscription now. If that fails, the last good copy stays.

@@ -57,6 +57,7 @@ pub mod metrics_import;
 pub mod model_setup;
 pub mod models;
 pub mod network;
+pub mod notes;
 pub mod organisation_apps;
 pub mod overdue;
 pub mod owners;

@@ -8,6 +8,7 @@ use jiff::civil::DateTime;
 use serde::{Deserialize, Serialize};
 
 use crate::ApiError;
+use crate::notes::PhotoAside;
 use crate::transfers::TransferState;
 
 /// Uploads one photo for `add_photos`, which must follow in the same process. Returns its id.
@@ -57,20 +58,6 @@ pub struct PhotosAdded {
     pub cancelled: bool,
     /// Pass each to `undo`, in this order.
     pub undo: Vec<u64>,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct PhotoAside {
-    pub photo: MediaId,
-    pub name: String,
-    pub reason: AsideReason,
-}
-
-impl PhotoAside {
-    pub const fn new(photo: MediaId, name: String, reason: AsideReason) -> Self {
-        Self { photo, name, reason }
-    }
 }
 
 /// All files that failed for one reason.

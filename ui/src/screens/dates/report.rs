@@ -1,6 +1,7 @@
 //! What an import changed or left out.
 
-use contract::dates::{CalendarSaved, ImportNoteKind};
+use contract::dates::CalendarSaved;
+use contract::notes::ImportNoteKind;
 use yew::prelude::*;
 
 use crate::components::{Button, Look, Notice, NoticeTone};

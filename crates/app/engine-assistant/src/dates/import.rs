@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
-use contract::dates::{CalendarSaved, ImportCalendar, ImportNote, ImportNoteKind};
+use contract::dates::{CalendarSaved, ImportCalendar};
+use contract::notes::{ImportNote, ImportNoteKind};
 use contract::{ApiError, Code};
 use dates::ical::Reading;
 use dates::{changes, updates};

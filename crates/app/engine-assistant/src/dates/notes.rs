@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use contract::dates::{ImportNote, ImportNoteKind as Kind};
+use contract::notes::{ImportNote, ImportNoteKind as Kind};
 use contract::program::Language;
 use dates::ical::Reading;
 use dates::updates::{moves, renames};

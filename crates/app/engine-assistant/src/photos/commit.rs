@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use contract::ApiError;
-use contract::photo_groups::{PhotoAside, PhotosAdded};
+use contract::notes::PhotoAside;
+use contract::photo_groups::PhotosAdded;
 use contract::posts::ImageSize;
 use domain::document::photo_group::{PhotoGroup, Shot};
 use domain::document::{Typed, Write};

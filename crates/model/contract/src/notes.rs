@@ -1,0 +1,51 @@
+//! What adding a calendar or photos changed or left over. This module isn't part of the offered API.
+
+use domain::id::MediaId;
+use serde::{Deserialize, Serialize};
+
+use crate::photo_groups::AsideReason;
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ImportNote {
+    pub kind: ImportNoteKind,
+    /// A sentence in the user's language, which names the event.
+    pub message: String,
+}
+
+impl ImportNote {
+    pub const fn new(kind: ImportNoteKind, message: String) -> Self {
+        Self { kind, message }
+    }
+}
+
+/// In the order in which they are listed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ImportNoteKind {
+    /// The calendar has another time zone now, or an event was converted to it.
+    Zone,
+    Unreadable,
+    Removed,
+    Renamed,
+    Moved,
+    /// Its place, its description or its end.
+    Edited,
+    Added,
+    Private,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct PhotoAside {
+    pub photo: MediaId,
+    pub name: String,
+    pub reason: AsideReason,
+}
+
+impl PhotoAside {
+    pub const fn new(photo: MediaId, name: String, reason: AsideReason) -> Self {
+        Self { photo, name, reason }
+    }
+}
