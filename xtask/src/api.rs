@@ -29,6 +29,7 @@ const RELEASES: [&str; 2] = ["c01f0edf", "2f091750"];
 const NOT_OFFERED: &[&str] = &[
     "engine_*",
     "subject",
+    "assistant::week::pasted",
     "dates::updates",
     "imaging::detail",
     "*::looks",

@@ -94,10 +94,7 @@ impl Plan {
     }
 
     /// As [`Plan::read`]. Without a code, `today` settles a slot that has no year or can be read in two ways.
-    ///
-    /// # Errors
-    /// It has no whole post, or far too many.
-    pub fn read_near(pasted: &str, today: Option<Date>) -> Result<Self, Unreadable> {
+    pub(super) fn read_near(pasted: &str, today: Option<Date>) -> Result<Self, Unreadable> {
         let text = unquoted(pasted);
         let mut answers: Vec<Vec<Post>> = Vec::new();
         let mut posts = Vec::new();
@@ -183,7 +180,7 @@ impl Plan {
     }
 
     /// The first day of the week that its code names.
-    pub fn first_day(&self) -> Option<Date> {
+    pub(super) fn first_day(&self) -> Option<Date> {
         let (_, day) = self.code.as_deref()?.trim().split_once('-')?;
         Date::strptime("%Y%m%d", day.get(..8)?).ok()
     }

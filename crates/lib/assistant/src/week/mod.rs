@@ -13,6 +13,7 @@ pub mod looks;
 mod marks;
 mod material;
 mod names;
+pub mod pasted;
 mod repeats;
 mod rows;
 mod slot;

@@ -72,7 +72,7 @@ impl Post {
     }
 
     /// Whether it only tidies the owner's `own` words: it quotes them, and either keeps half of them or is mostly cut from them.
-    pub fn polishes(&self, own: &Topic) -> bool {
+    pub(super) fn polishes(&self, own: &Topic) -> bool {
         // a question or a lead-in isn't the owner's
         let lines = own.source.text.lines().filter(|line| *line != own.origin && !line.ends_with(':'));
         let theirs: HashSet<String> = lines.flat_map(stems).collect();

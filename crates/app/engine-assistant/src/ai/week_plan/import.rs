@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use assistant::week::looks::Remarks;
+use assistant::week::pasted;
 use assistant::week::{Checked, Checker, Plan, Post, Unreadable, Week, follow_up};
 use assistant::week_plan::shortened;
 use contract::ApiError;
@@ -66,7 +67,7 @@ fn first_day(engine: &Engine, persona: PersonaId, plan: &Plan) -> Result<Option<
     if code.is_some_and(|(whose, _)| !whose.eq_ignore_ascii_case(&code_of(persona))) {
         return Err(bad_request(engine.texts().week_plan.answer_other_persona()));
     }
-    let of_code = code.and_then(|_| plan.first_day());
+    let of_code = code.and_then(|_| pasted::first_day(plan));
     Ok(of_code.or_else(|| plan.posts.iter().filter_map(|post| post.day).min()))
 }
 
@@ -84,7 +85,7 @@ pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&st
         return Err(refusal(engine, Unreadable::TooLarge));
     }
     let today = engine.time_zone().to_datetime(engine.now()).date();
-    let plan = blocking(move || Plan::read_near(&text, Some(today))).await?.map_err(|why| refusal(engine, why))?;
+    let plan = blocking(move || pasted::read_near(&text, today)).await?.map_err(|why| refusal(engine, why))?;
     let first = first_day(engine, persona, &plan)?;
     let piece = plan
         .code
@@ -157,7 +158,7 @@ pub(super) async fn check(week: &Arc<Week>, posts: Vec<(Place, Post)>) -> Result
         for (place, mut post) in posts {
             let own = place.own_words().filter(|_| !week.is_piece);
             if let Some(own) = &own {
-                if !post.polishes(own) {
+                if !pasted::polishes(&post, own) {
                     continue;
                 }
                 // an answer leaves out what its question names
@@ -223,7 +224,9 @@ impl Planner {
             }
         }
         for post in new {
-            let suits = |place: &Place| self.piece.is_some() || place.own_words().is_none_or(|own| post.polishes(&own));
+            let suits = |place: &Place| {
+                self.piece.is_some() || place.own_words().is_none_or(|own| pasted::polishes(&post, &own))
+            };
             match free.iter().position(|place| post.is_for(place.slot.when.local) && suits(place)) {
                 Some(at) => placed.push((free.remove(at), post)),
                 None => homeless.push(post),
