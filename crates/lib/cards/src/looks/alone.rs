@@ -13,6 +13,8 @@ const EMBLEM_MAX: f32 = 520.0;
 const EMBLEM_MIN: f32 = 250.0;
 /// A drawing and a slide's number differ from those by these factors.
 const DRAWING_SHARE: f32 = 1.15;
+/// An inner slide is there to be read, so its text needs the room.
+const POINT_DRAWING_SHARE: f32 = 0.72;
 const STEP_SHARE: f32 = 0.5;
 /// The share of the height that an emblem may take.
 const EMBLEM_SHARE: f32 = 0.56;
@@ -33,6 +35,7 @@ impl Sheet<'_> {
         };
         let share = match emblem {
             Emblem::Price(_) | Emblem::Figure(_) => 1.0,
+            Emblem::Drawing(_) if self.words.step.is_some() => POINT_DRAWING_SHARE,
             Emblem::Drawing(_) => DRAWING_SHARE,
             Emblem::Step(_) => STEP_SHARE,
         };
