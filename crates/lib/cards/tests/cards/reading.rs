@@ -1,9 +1,8 @@
 use std::process::Command;
 
-use cards::{Photo, Picture, Size};
-use image::{ImageFormat, RgbImage};
+use cards::Size;
 
-use crate::{Draft, file, photo};
+use crate::{Draft, photo};
 
 /// Tesseract gets each text's strip of the encoded file, since it overlooks light text beside dark text.
 #[test]
@@ -42,31 +41,4 @@ fn tesseract_reads_every_template() {
             assert_eq!(read, words(&card.words.join(" ")), "{} {size:?}", draft.template.id);
         }
     }
-}
-
-/// The limit is for the shipped build: `cargo test --profile dist -p cards -- --ignored --nocapture`.
-#[test]
-#[ignore = "a benchmark"]
-fn a_card_takes_under_100_ms() {
-    let mut random = fastrand::Rng::with_seed(1);
-    // as large as the library stores photos, and with a camera's noise
-    let noisy = |x: u32, y: u32| image::Rgb([x / 12, y / 9, (x + y) % 200].map(|level| level as u8 + random.u8(..12)));
-    let stored = file(RgbImage::from_fn(2560, 1920, noisy), ImageFormat::Jpeg);
-    let milliseconds = |work: &dyn Fn()| {
-        suite::median((0..9).map(|_| {
-            let start = suite::processor_time();
-            work();
-            (suite::processor_time() - start).as_secs_f64() * 1000.0
-        }))
-    };
-    println!("decoding the photo, once for all sizes: {:.0} ms", milliseconds(&|| drop(Picture::decode(&stored))));
-    let photo = Some(Photo { picture: Picture::decode(&stored).unwrap(), focus: (0.5, 0.5) });
-    let mut slowest = 0.0_f64;
-    for mut draft in Draft::all().map(|draft| Draft { photo: photo.clone(), ..draft }) {
-        draft.brand.logo = Some(crate::brands::logo(Some([255; 3])));
-        let (drawn, whole) = (milliseconds(&|| drop(draft.render())), milliseconds(&|| drop(draft.render().encode())));
-        println!("{}: {whole:.0} ms, of which {drawn:.0} to draw", draft.template.id);
-        slowest = slowest.max(whole);
-    }
-    assert!(slowest < 100.0, "{slowest:.0} ms");
 }

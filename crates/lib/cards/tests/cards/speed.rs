@@ -1,0 +1,71 @@
+//! The limit is for the shipped build: `cargo test --profile dist -p cards speed -- --ignored --nocapture`.
+
+use cards::looks::{self, Card, Design, Layout, Look};
+use cards::{Photo, Picture};
+use image::{ImageFormat, RgbImage};
+
+use crate::{Draft, file};
+
+const MILLISECONDS_MAX: f64 = 100.0;
+
+/// As large as the library stores photos, and with a camera's noise.
+fn stored_photo() -> Vec<u8> {
+    let mut random = fastrand::Rng::with_seed(1);
+    let noisy = |x: u32, y: u32| image::Rgb([x / 12, y / 9, (x + y) % 200].map(|level| level as u8 + random.u8(..12)));
+    file(RgbImage::from_fn(2560, 1920, noisy), ImageFormat::Jpeg)
+}
+
+/// Prints and returns the median CPU time.
+fn milliseconds<T>(name: &str, work: impl Fn() -> T) -> f64 {
+    let median = suite::median((0..9).map(|_| {
+        let start = suite::processor_time();
+        work();
+        (suite::processor_time() - start).as_secs_f64() * 1000.0
+    }));
+    println!("{name}: {median:.0} ms");
+    median
+}
+
+/// Without a layout, the card has no photo.
+fn in_look(draft: &Draft, look: Look, layout: Option<Layout>, picture: &Picture) -> Vec<u8> {
+    // a framing makes the layout hold wherever the subject is
+    let framing = Some(looks::Framing { zoom: 1.0, centre: (0.5, 0.5) });
+    let photo = layout.map(|_| looks::Photo { picture: picture.clone(), full_size: None });
+    let card = Card {
+        look,
+        design: &Design { layout, framing, icon: "coffee,bread,sun".to_owned(), ..Design::default() },
+        template: draft.template,
+        fields: &draft.fields,
+        photo: photo.as_ref(),
+        brand: &draft.brand,
+        headline_font: None,
+        size: cards::Size::PORTRAIT,
+        slide: None,
+    };
+    let drawn = looks::draw(&card).unwrap();
+    assert_eq!(drawn.photo.map(|place| place.layout), layout);
+    drawn.rendered.jpeg().unwrap()
+}
+
+#[test]
+#[ignore = "a benchmark"]
+fn a_card_takes_under_100_ms() {
+    let stored = stored_photo();
+    milliseconds("decoding the photo, once for all sizes", || Picture::decode(&stored));
+    let picture = Picture::decode(&stored).unwrap();
+    let mut drafts: Vec<Draft> = Draft::all().collect();
+    let mut times = Vec::new();
+    for draft in &mut drafts {
+        draft.photo = Some(Photo { picture: picture.clone(), focus: (0.5, 0.5) });
+        draft.brand.logo = Some(crate::brands::logo(Some([255; 3])));
+        times.push(milliseconds(&draft.template.id, || draft.render().encode()));
+    }
+    let statement = drafts.iter().find(|draft| draft.template.id == "statement").unwrap();
+    for look in Look::ALL {
+        for layout in [None, Some(Layout::Full), Some(Layout::Split), Some(Layout::Inset), Some(Layout::Backdrop)] {
+            times.push(milliseconds(&format!("{look:?}, {layout:?}"), || in_look(statement, look, layout, &picture)));
+        }
+    }
+    let slowest = times.into_iter().fold(0.0, f64::max);
+    assert!(slowest < MILLISECONDS_MAX, "{slowest:.0} ms");
+}
