@@ -18,16 +18,19 @@ const MIDTONES: f32 = 0.85;
 /// One in so many pixels, at each end, becomes the darkest and the lightest colour.
 const CLIPPED: usize = 50;
 
-/// The colours for words on a photo of this mean colour. `ground` is the backdrop's darkest colour, and `soft` its lightest.
-pub fn tone(palette: &Palette, photo: Oklch) -> Tone {
-    let own = Some(Oklch::of(palette.paper.stress)).filter(|own| !own.is_grey() && !own.turns_muddy()).unwrap_or(SEPIA);
-    let chroma = if photo.lightness > PALE { (own.chroma * 0.8).clamp(SEPIA.chroma, 0.1) } else { 0.0 };
+/// Darkens a photo of this mean colour. Also returns the colours for words on it, of which `ground` is the backdrop's darkest
+/// and `soft` its lightest.
+pub fn darkened(photo: DynamicImage, mean: Oklch, palette: &Palette) -> (DynamicImage, Tone) {
+    let keeps_hues = mean.lightness <= PALE;
+    let own = palette.brand_color().filter(|own| !own.turns_muddy()).unwrap_or(SEPIA);
+    let chroma = if keeps_hues { 0.0 } else { (own.chroma * 0.8).clamp(SEPIA.chroma, 0.1) };
     let ground = oklch(SHADOW, chroma * 0.4, own.hue);
-    Tone { ground, soft: oklch(LIGHT, chroma, own.hue), ..palette.dark }.legible()
+    let tone = Tone { ground, soft: oklch(LIGHT, chroma, own.hue), ..palette.dark }.legible();
+    (toned(photo, tone, keeps_hues), tone)
 }
 
-/// The photo between the tone's two colours. With a grey tone it keeps its own hues.
-pub fn toned(photo: DynamicImage, tone: Tone) -> DynamicImage {
+/// The photo between the tone's two colours.
+fn toned(photo: DynamicImage, tone: Tone, keeps_hues: bool) -> DynamicImage {
     let mut photo = photo.into_rgb8();
     let brightness =
         |[red, green, blue]: Rgb| (u16::from(red) * 77 + u16::from(green) * 150 + u16::from(blue) * 29) >> 8;
@@ -39,7 +42,6 @@ pub fn toned(photo: DynamicImage, tone: Tone) -> DynamicImage {
     let shades: Vec<Rgb> =
         (0..=u8::MAX).map(|value| mix(tone.ground, tone.soft, level(value).powf(MIDTONES))).collect();
     let shade = |value: u16| shades.get(usize::from(value)).copied().unwrap_or(tone.soft);
-    let keeps_hues = Oklch::of(tone.soft).is_grey();
     for Pixel(pixel) in photo.pixels_mut() {
         *pixel = if keeps_hues { pixel.map(|channel| shade(channel.into())[0]) } else { shade(brightness(*pixel)) };
     }

@@ -60,7 +60,7 @@ impl Place {
 /// The look's pale accent, the brand's colour at a middle lightness, and which of them gives the better tint.
 fn fills(palette: &Palette, chroma_max: f32) -> [Rgb; 3] {
     let accent = palette.dark.stress;
-    let own = Some(Oklch::of(palette.paper.stress)).filter(|own| !own.is_grey()).unwrap_or(Oklch::of(accent));
+    let own = palette.brand_color().unwrap_or(Oklch::of(accent));
     if own.turns_muddy() {
         return [accent, mix(accent, WHITE_PAPER, 0.5), accent];
     }

@@ -87,6 +87,11 @@ impl Palette {
         self.turns.get(usize::from(variation) % self.turns.len()).copied().unwrap_or(self.paper)
     }
 
+    /// The brand's colour as this look uses it. `None` if that is black or grey.
+    pub fn brand_color(&self) -> Option<Oklch> {
+        Some(Oklch::of(self.paper.stress)).filter(|color| !color.is_grey())
+    }
+
     /// One that stands out on this tone.
     pub fn against(&self, tone: Tone) -> Tone {
         if contrast(tone.ground, self.paper.ground) >= 1.8 { self.paper } else { self.dark }

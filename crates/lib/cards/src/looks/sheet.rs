@@ -262,8 +262,8 @@ impl<'a> Sheet<'a> {
 
     /// Covers the card with the darkened photo, and takes the tone that can be read on it.
     pub fn lay_backdrop(&mut self, plan: &Plan<'_>) -> Option<()> {
-        self.tone = backdrop::tone(&self.palette, plan.behind_words()?);
-        let image = backdrop::toned(self.cropped(plan)?, self.tone);
+        let (image, tone) = backdrop::darkened(self.cropped(plan)?, plan.behind_words()?, &self.palette);
+        self.tone = tone;
         self.canvas.image(&image, 0, 0, 0.0);
         Some(())
     }
