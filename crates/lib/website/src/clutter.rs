@@ -30,6 +30,8 @@ const MENU_LINK: usize = 25;
 /// The siblings on each side that are looked at.
 const SIBLINGS: usize = 30;
 const FORMS_MAX: usize = 50;
+/// In an icon's alt text.
+pub(crate) const ICON_WORDS_MAX: usize = 2;
 
 /// Empties what a visitor can't see, or sees crossed out.
 pub(crate) fn hide_invisible(dom: &mut Dom) {
@@ -154,13 +156,19 @@ fn is_furniture(dom: &Dom, at: usize, node: &Node) -> bool {
         // an option's surcharge would pass for a price
         "label" if dom.inside(at).any(|node| node.text.contains('+')) => true,
         "label" => node.letters <= 40 && !has_value() && !is_title(dom, at, node),
-        "button" => !has_value() && !is_title(dom, at, node),
+        "button" => !has_value() && !is_title(dom, at, node) && !is_thumbnail(dom, at, node),
         "a" => {
             is_button(node) && node.letters <= 40 && !has_value() && !is_title(dom, at, node) && !has_content(dom, at)
         }
         "ul" | "div" | "p" => is_menu(dom, at, node) && !has_value() && !has_content(dom, at),
         _ => false,
     }
+}
+
+/// A gallery's button that enlarges its photo. An icon beside a label has no description of its own.
+fn is_thumbnail(dom: &Dom, at: usize, button: &Node) -> bool {
+    let is_described = |image: &Node| image.get("alt").split_whitespace().count() > ICON_WORDS_MAX;
+    dom.inside(at).any(|node| node.name == "img" && (button.letters == 0 || is_described(node)))
 }
 
 pub(crate) fn is_button(node: &Node) -> bool {

@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use url::Url;
 
+use crate::clutter::ICON_WORDS_MAX;
 use crate::css::Sheet;
 use crate::dom::{BODY, Dom, Node};
 use crate::links::{self, resolve};
@@ -137,7 +138,7 @@ pub(crate) fn read(dom: &Dom, lines: &[Line], margins: &[bool], base: &Url, page
         };
         let is_tiny =
             ["width", "height"].iter().any(|side| node.get(side).parse().is_ok_and(|pixels: u32| pixels < 50));
-        let alt = Some(node.get("alt")).filter(|alt| alt.split(' ').count() <= 2).unwrap_or_default();
+        let alt = Some(node.get("alt")).filter(|alt| alt.split(' ').count() <= ICON_WORDS_MAX).unwrap_or_default();
         let labels = if is_image { format!("{} {alt}", node.labels) } else { String::new() };
         let is_partner =
             dom.ancestors(at).take(6).any(|(at, node)| at > BODY && node.letters < 200 && node.is_called(PARTNERS));

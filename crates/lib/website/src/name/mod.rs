@@ -8,7 +8,7 @@ use std::collections::{BTreeSet, HashSet};
 pub(crate) use self::clues::Clues;
 pub(crate) use self::spelling::parts;
 pub use self::spelling::without_legal_form;
-use self::spelling::{QUOTES, bare, is_name, letters, quoted, runs, without_place};
+use self::spelling::{QUOTES, bare, domain_label, has_joined_words, is_name, letters, quoted, runs, without_place};
 use crate::Page;
 use crate::structured::Business;
 use crate::topics::without_shouting;
@@ -86,9 +86,15 @@ impl Source {
         source
     }
 
+    /// A site that signs with its domain means the name that the domain spells.
+    fn domain_labels(&self) -> impl Iterator<Item = &str> {
+        self.names.iter().filter_map(|name| domain_label(name))
+    }
+
     fn offers(&self, name: &str) -> bool {
         let own = letters(name);
-        self.text == own || self.names.iter().any(|offered| letters(offered) == own)
+        let mut offered = self.names.iter().map(String::as_str).chain(self.domain_labels());
+        self.text == own || offered.any(|offered| letters(offered) == own)
     }
 
     fn vote(&self, name: &str) -> f32 {
@@ -151,7 +157,8 @@ impl Evidence {
         let in_text = runs(start(&home.text, INTRODUCTION_MAX));
         let in_text = in_text.into_iter().filter(|run| run.contains(' ') && self.addresses.contains(&letters(run)));
         let cut_out = in_title.chain(in_text).map(|run| bare(&run).to_owned());
-        offered.chain(cut_out).filter(|name| is_name(name)).collect()
+        let in_domain = self.sources.iter().flat_map(Source::domain_labels).filter(|label| has_joined_words(label));
+        offered.chain(cut_out).chain(in_domain.map(str::to_owned)).filter(|name| is_name(name)).collect()
     }
 
     /// A trade's name is only a part of an address.
@@ -213,7 +220,7 @@ impl Evidence {
 
         let is_confirmed = is_in_address || mentions > 1 || voters.iter().any(|place| place.names_the_site());
         let is_page_name = self.menu.contains(&own) && !is_confirmed;
-        let is_domain = !name.contains(' ') && name.contains('.');
+        let is_domain = domain_label(name).is_some();
         let is_only_a_title = voters.iter().all(|place| matches!(place, Place::Title | Place::Opening))
             && self.sources.iter().any(|source| source.place == Place::Title && source.text == own);
         let is_repeated = is_confirmed || mentions > 0 || self.is_title_shared;

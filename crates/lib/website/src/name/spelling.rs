@@ -41,6 +41,17 @@ pub(super) fn runs(text: &str) -> Vec<String> {
     all.map(|run| run.join(" ")).filter(|run| run.starts_with(char::is_uppercase)).collect()
 }
 
+/// `StoneWheel` of `www.StoneWheel.com`. `None` if the name is no domain.
+pub(super) fn domain_label(name: &str) -> Option<&str> {
+    let (label, _) = name.strip_prefix("www.").unwrap_or(name).split_once('.')?;
+    (!name.contains(' ')).then_some(label)
+}
+
+/// Capitals mark its words, as in `StoneWheel`.
+pub(super) fn has_joined_words(label: &str) -> bool {
+    label.chars().zip(label.chars().skip(1)).any(|(one, next)| one.is_lowercase() && next.is_uppercase())
+}
+
 /// For comparing: in lower case, without accents, spaces and marks.
 pub(super) fn letters(text: &str) -> String {
     const ACCENTS: [(&str, char); 15] = [

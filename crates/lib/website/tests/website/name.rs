@@ -108,3 +108,9 @@ fn a_long_name_that_two_places_state_beats_a_part_of_it() {
     WHOLE.clone_into(&mut business.name);
     assert_eq!(profile::name(&[page], &business), WHOLE);
 }
+
+#[test]
+fn a_site_that_signs_with_its_domain_is_not_named_after_its_trade() {
+    let body = "<h1>KiviMylly.fi</h1><p>Leipomo on auki joka aamu kello kuudesta.<footer>© Kivimylly.fi 2027</footer>";
+    assert_eq!(name(&[("Kivimylly.fi | Leipomo", body)]), "KiviMylly");
+}

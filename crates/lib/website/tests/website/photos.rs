@@ -62,3 +62,13 @@ fn a_square_cut_from_a_photo_is_the_same_photo() {
     assert!(picture(&photo).is_same(&square) && square.is_same(&picture(&photo)));
     assert!(!picture(&RgbImage::from_fn(600, 400, |x, y| waves(x, y, 1.0))).is_same(&square));
 }
+
+#[test]
+fn a_gallery_of_buttons_gives_its_photos_and_a_labelled_button_none() {
+    let html = "<button><img src=stairs.jpg></button>\
+        <button><img src=bench.jpg alt='A restored oak bench'>Bench</button>\
+        <button><img src=basket.png alt=Basket>Order</button>";
+    let mut found: Vec<_> = images::photos(&[page("/", html)], &[]).into_iter().map(|photo| photo.url).collect();
+    found.sort();
+    assert_eq!(found, [url("/bench.jpg"), url("/stairs.jpg")]);
+}
