@@ -21,3 +21,6 @@ private =
         [one] { $count } privater Termin wurde ausgelassen.
        *[other] { $count } private Termine wurden ausgelassen.
     }
+part-ignored = „{ $title }“ wurde ohne { $part } gelesen. Prüfen Sie Datum und Uhrzeit.
+not-an-event = „{ $title }“ ist eine Aufgabe oder Notiz und wurde ausgelassen. Machen Sie bei Bedarf einen Termin daraus.
+crowded = Dieser Kalender ist sehr voll. Termine nach { $day } wurden ausgelassen.

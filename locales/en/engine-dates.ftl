@@ -32,3 +32,9 @@ private =
         [one] { $count } private event was left out.
        *[other] { $count } private events were left out.
     }
+# $title (String), $part (String)
+part-ignored = “{ $title }” was read without { $part }. Check its dates.
+# $title (String)
+not-an-event = “{ $title }” is a to-do or a note, so it was left out. To use it, make it an event.
+# $day (String)
+crowded = This calendar is very full, so events after { $day } were left out.

@@ -21,3 +21,6 @@ private =
         [one] Se omitió { $count } evento privado.
        *[other] Se omitieron { $count } eventos privados.
     }
+part-ignored = «{ $title }» se leyó sin { $part }. Revisa sus fechas.
+not-an-event = «{ $title }» es una tarea o una nota, así que se omitió. Para usarla, conviértela en un evento.
+crowded = Este calendario está muy lleno, así que se omitieron los eventos posteriores al { $day }.

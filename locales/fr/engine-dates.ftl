@@ -21,3 +21,6 @@ private =
         [one] { $count } événement privé a été ignoré.
        *[other] { $count } événements privés ont été ignorés.
     }
+part-ignored = « { $title } » a été lu sans { $part }. Vérifiez ses dates.
+not-an-event = « { $title } » est une tâche ou une note, et n’a pas été importée. Pour l’utiliser, faites-en un événement.
+crowded = Ce calendrier est très chargé. Les événements après le { $day } n’ont pas été importés.

@@ -21,3 +21,6 @@ private =
         [one] { $count } evento privado ficou de fora.
        *[other] { $count } eventos privados ficaram de fora.
     }
+part-ignored = “{ $title }” foi lido sem { $part }. Confira as datas.
+not-an-event = “{ $title }” é uma tarefa ou nota e ficou de fora. Para usá-la, transforme-a em evento.
+crowded = Este calendário está muito cheio, então os eventos após { $day } ficaram de fora.

@@ -274,3 +274,16 @@ fn an_import_names_what_it_changed_and_a_new_title_flags_the_posts() {
     assert_eq!(column(&back["notes"], "/kind"), ["renamed", "moved", "added"]);
     assert_eq!(cafe.flagged(), [""; 0]);
 }
+
+#[test]
+fn an_import_names_what_it_left_out() {
+    let cafe = Cafe::new();
+    let task = "BEGIN:VTODO\nSUMMARY:Launch\nDUE:20300320\nEND:VTODO\nEND:VCALENDAR";
+    let file = ics(&[&format!("{JAZZ}|DTEND:late"), &format!("{QUIZ};BYEASTER=1")]).replace("END:VCALENDAR", task);
+    let saved = cafe.ask("import_calendar", json!({ "name": "cafe.ics", "data": BASE64.encode(file) }));
+    let notes = saved["notes"].to_string();
+    for said in ["“Pub quiz” couldn’t be read", "“Jazz night” was read without DTEND:late", "“Launch” is a to-do"]
+    {
+        assert!(notes.contains(said), "{said}: {notes}");
+    }
+}

@@ -85,6 +85,7 @@ fn texts_survive_folding_and_encodings_and_lose_dial_in_details() {
 #[test]
 fn a_crowded_calendar_covers_fewer_months_and_an_endless_one_is_refused() {
     let crowded = read(ics(&["DTSTART:20300201T000000|RRULE:FREQ=HOURLY"])).unwrap();
+    assert!(crowded.is_crowded);
     assert_eq!(crowded.until, date(2030, 9, 30));
     let every = |count: u8| (0..count).map(|number| number.to_string()).collect::<Vec<_>>().join(",");
     let rule = format!("|RRULE:FREQ=DAILY;COUNT=1;BYHOUR={};BYMINUTE={}", every(24), every(60));

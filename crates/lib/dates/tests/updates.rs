@@ -92,6 +92,43 @@ fn an_unreadable_event_is_named_and_keeps_its_days_under_any_uid() {
 }
 
 #[test]
+fn no_part_of_a_date_is_ignored_without_being_named() {
+    let read = |line: &str| read_in("UTC", &[event("a", "Quiz", 17), format!("{}|{line}", event("b", "Jazz", 14))]);
+    for part in ["BYEASTER=1", "EXDATE=20300321", "COUNT=three", "BYDAY=TH;FR", "BYDAY=TH;BYDAY=FR"] {
+        let reading = read(&format!("RRULE:FREQ=WEEKLY;{part}"));
+        assert_eq!(Vec::from_iter(reading.unreadable_titles), ["Jazz"], "{part}");
+    }
+    for (line, ignored) in [
+        ("RRULE:FREQ=WEEKLY;X-TERM=1", Some("X-TERM=1")),
+        ("DTEND:late", Some("DTEND:late")),
+        ("DTEND:20300314T010000", Some("DTEND:20300314T010000")),
+        ("STATUS:TENTATIVE", Some("STATUS:TENTATIVE")),
+        ("DTEND:20300314T190000|STATUS:CONFIRMED", None),
+        ("RRULE;X-EVOLUTION-ENDDATE=20300321T190000Z:FREQ=WEEKLY;COUNT=2;", None),
+        ("RRULE:RSCALE=GREGORIAN;FREQ=WEEKLY;BYSECOND=0;BYDAY=;COUNT=-1", None),
+    ] {
+        let reading = read(line);
+        assert_eq!(reading.events.len(), 2, "{line}");
+        assert_eq!(reading.ignored_parts.first().map(|(_, part)| part.as_str()), ignored, "{line}");
+    }
+}
+
+#[test]
+fn an_open_to_do_with_a_date_is_named_unless_it_is_private() {
+    let tasks = [
+        "Launch|DUE;VALUE=DATE:20300314",
+        "Doctor|DUE:20300314|CLASS:PRIVATE",
+        "Done|DUE:20300314|STATUS:COMPLETED",
+        "Old|DUE:20200314",
+        "Some day",
+    ];
+    let tasks = tasks.map(|task| format!("BEGIN:VTODO|SUMMARY:{task}|END:VTODO")).join("|");
+    let reading = ical::read(&file(&tasks, &[event("a", "Quiz", 17)]), &TimeZone::UTC, TODAY).unwrap();
+    assert_eq!(Vec::from_iter(reading.task_titles), ["Launch"]);
+    assert_eq!(reading.private, 1);
+}
+
+#[test]
 fn a_copy_is_known_by_its_events_and_not_by_their_uids() {
     let old = first(&[event("1", "Jazz night", 14), event("2", "Quiz", 17)]);
     for (new, expected) in [

@@ -27,6 +27,8 @@ pub enum ImportNoteKind {
     /// The calendar has another time zone now, or an event was converted to it.
     Zone,
     Unreadable,
+    /// A part of an event, a to-do, or the later months of a crowded calendar.
+    LeftOut,
     Removed,
     Renamed,
     Moved,

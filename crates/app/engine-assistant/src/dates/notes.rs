@@ -7,7 +7,7 @@ use contract::program::Language;
 use dates::ical::Reading;
 use dates::updates::{moves, renames};
 use dates::wording::when;
-use domain::document::event_calendar::{CalendarEvent, EventCalendar, EventChange};
+use domain::document::event_calendar::{CalendarEvent, EventCalendar, EventChange, EventTime};
 use jiff::civil::Date;
 
 const UNREADABLE_NAMED_MAX: usize = 20;
@@ -22,6 +22,14 @@ pub(super) fn of_reading(reading: &Reading, zone: &str, language: Language) -> V
     let mut notes = Vec::new();
     notes.extend(reading.unreadable_titles.iter().map(|title| ImportNote::new(Kind::Unreadable, t.unread(title))));
     notes.extend(reading.converted_titles.iter().map(|title| ImportNote::new(Kind::Zone, t.converted(title, zone))));
+    let left_out = |message| ImportNote::new(Kind::LeftOut, message);
+    if reading.is_crowded {
+        let mut last = EventTime::default();
+        last.day = reading.until;
+        notes.push(left_out(t.crowded(&when(&last, Some(language)))));
+    }
+    notes.extend(reading.ignored_parts.iter().map(|(title, part)| left_out(t.part_ignored(title, part))));
+    notes.extend(reading.task_titles.iter().map(|title| left_out(t.not_an_event(title))));
     notes.extend((reading.private > 0).then(|| ImportNote::new(Kind::Private, t.private(reading.private))));
     notes
 }

@@ -60,6 +60,12 @@ pub struct Reading {
     pub unreadable_titles: BTreeSet<String>,
     /// The titles of the events that name another time zone than the reading's.
     pub converted_titles: BTreeSet<String>,
+    /// An event's title, with a part of it that its dates don't follow.
+    pub ignored_parts: BTreeSet<(String, String)>,
+    /// The titles of the dated to-dos and journal entries, which are left out.
+    pub task_titles: BTreeSet<String>,
+    /// `until` is earlier than usual, because the later events didn't fit.
+    pub is_crowded: bool,
     /// How many events were left out because they are private.
     pub private: usize,
     /// The `UID`s only count the events, so one may mean another event next time.
@@ -87,6 +93,7 @@ pub fn read(bytes: &[u8], zone: &TimeZone, today: Date) -> Result<Reading, Unrea
     let (groups, mut events, mut unreadable) = (by_id(&calendar), Vec::new(), BTreeSet::new());
     let mut unreadable_titles = BTreeSet::new();
     let mut converted_titles = BTreeSet::new();
+    let mut ignored_parts = BTreeSet::new();
     for (id, parts) in &groups {
         let public = parts.iter().filter(|part| !is_private(part));
         let main = public.max_by_key(|part| part.get("RECURRENCE-ID").is_none());
@@ -95,6 +102,7 @@ pub fn read(bytes: &[u8], zone: &TimeZone, today: Date) -> Result<Reading, Unrea
             Some(found) => {
                 let is_converted = !found.is_empty() && main.is_some_and(|main| reader.is_converted(main));
                 converted_titles.extend(title.filter(|_| is_converted));
+                ignored_parts.extend(ignored(&reader, parts, &found));
                 events.extend(event(id, parts, found));
             }
             None => {
@@ -108,6 +116,9 @@ pub fn read(bytes: &[u8], zone: &TimeZone, today: Date) -> Result<Reading, Unrea
         return Err(if reader.zones.met_unknown.get() { Unreadable::UnknownZone } else { Unreadable::Damaged });
     }
     let name = line(&calendar, if calendar.get("X-WR-CALNAME").is_some() { "X-WR-CALNAME" } else { "NAME" });
+    let tasks = calendar.children.iter().filter(|child| reader.is_dated_task(child));
+    let (private_tasks, tasks): (Vec<_>, Vec<_>) = tasks.partition(|task| is_private(task));
+    let private_events = groups.values().filter(|parts| parts.iter().all(|part| is_private(part))).count();
     for until in ends {
         events.retain_mut(|event: &mut CalendarEvent| {
             event.times.retain(|time| time.day <= until);
@@ -122,13 +133,27 @@ pub fn read(bytes: &[u8], zone: &TimeZone, today: Date) -> Result<Reading, Unrea
                 unreadable,
                 unreadable_titles,
                 converted_titles,
-                private: groups.values().filter(|parts| parts.iter().all(|part| is_private(part))).count(),
+                ignored_parts,
+                task_titles: tasks.iter().map(|task| line(task, "SUMMARY")).collect(),
+                is_crowded: until < to,
+                private: private_events + private_tasks.len(),
                 has_numbered_ids: has_numbered_ids(&calendar),
                 ids: groups.into_keys().collect(),
             });
         }
     }
     Err(Unreadable::TooManyEvents)
+}
+
+/// For [`Reading::ignored_parts`], from the components that describe an occurrence.
+fn ignored(reader: &Reader<'_>, parts: &[&Component<'_>], found: &[(EventTime, usize)]) -> Vec<(String, String)> {
+    let used: BTreeSet<usize> = found.iter().map(|(_, index)| *index).collect();
+    let named = |index: usize| {
+        let part = parts.get(index)?;
+        let ignored = reader.ignored(part).join(", ");
+        (!ignored.is_empty()).then(|| (line(part, "SUMMARY"), feeds::one_line(&ignored, Entry::TITLE_MAX)))
+    };
+    used.into_iter().filter_map(named).collect()
 }
 
 /// Each event's components, oldest revision first. The id is a hash, because a `UID` may be long or contain an email address.

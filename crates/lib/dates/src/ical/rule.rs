@@ -27,6 +27,10 @@ const PASSED_ON: [&str; 11] = [
     "BYHOUR",
     "BYMINUTE",
 ];
+/// The other parts of RFC 5545 and RFC 7529. Seconds are never shown.
+const NOT_PASSED_ON: [&str; 5] = ["COUNT", "UNTIL", "BYSECOND", "RSCALE", "SKIP"];
+/// Starts a program's own part, which RFC 2445 allowed.
+const EXTENSION: &str = "X-";
 
 #[derive(Debug, Default)]
 pub(super) struct Budget(Cell<u64>);
@@ -51,6 +55,23 @@ impl Rule {
         self.0.split(';').find_map(|part| part.strip_prefix(name)?.strip_prefix('=')).filter(|value| !value.is_empty())
     }
 
+    /// The parts that the rule is read without.
+    pub fn extensions(&self) -> impl Iterator<Item = &str> {
+        self.0.split(';').filter(|part| part.starts_with(EXTENSION))
+    }
+
+    /// Whether each other part is known and has one value. An unknown part may change any of the days.
+    fn is_understood(&self) -> bool {
+        let is_known = |(name, value): (&str, &str)| {
+            let is_standard = PASSED_ON.contains(&name) || NOT_PASSED_ON.contains(&name);
+            value.is_empty() || (is_standard && self.part(name) == Some(value))
+        };
+        let mut parts = self.0.split(';').filter(|part| !part.is_empty() && !part.starts_with(EXTENSION));
+        // some programs count an endless series as 0 or -1
+        parts.all(|part| part.split_once('=').is_some_and(is_known))
+            && self.part("COUNT").is_none_or(|count| count.parse::<i64>().is_ok())
+    }
+
     /// The starts from the day `from` up to `last`, which the caller has limited to `UNTIL`. `None` if the rule can't be read.
     pub fn starts(&self, first: DateTime, from: Date, last: DateTime, budget: &Budget) -> Option<Vec<DateTime>> {
         let mut starts = Vec::new();
@@ -58,6 +79,7 @@ impl Rule {
             return Some(starts);
         }
         let is_usable = self.0.len() <= RULE_BYTES_MAX
+            && self.is_understood()
             && !matches!(self.part("FREQ")?, "SECONDLY" | "MINUTELY")
             && self.part("RSCALE").is_none_or(|scale| scale == "GREGORIAN")
             && self.part("SKIP").is_none_or(|skip| skip == "OMIT");

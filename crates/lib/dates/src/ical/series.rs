@@ -93,10 +93,39 @@ impl Reader<'_> {
     fn timing(&self, event: &Component<'_>) -> Option<Timing> {
         let start = self.moment(event, "DTSTART")?;
         let zone = start.zone.unwrap_or_else(|| self.floating.clone());
-        let length = self.moment(event, "DTEND").map(|end| end.seen_in(&zone).duration_since(start.local));
-        let length = length.or_else(|| duration(event.value("DURATION"))).unwrap_or_default().max(SignedDuration::ZERO);
+        let length = self.length(event, start.local, &zone).unwrap_or_default();
         let is_marked = event.has("X-MICROSOFT-CDO-ALLDAYEVENT", "TRUE") && start.local.time() == Time::MIN;
         Some(Timing { start: start.local, length, is_all_day: start.is_date || is_marked, zone })
+    }
+
+    /// `None` if its end is missing, can't be read or comes before its start.
+    fn length(&self, event: &Component<'_>, start: DateTime, zone: &Zone) -> Option<SignedDuration> {
+        let length = self.moment(event, "DTEND").map(|end| end.seen_in(zone).duration_since(start));
+        length.or_else(|| duration(event.value("DURATION"))).filter(|length| !length.is_negative())
+    }
+
+    /// What the file says about its dates that its occurrences don't follow.
+    pub fn ignored(&self, event: &Component<'_>) -> Vec<String> {
+        let written = |name: &'static str| event.get(name).map(|property| format!("{name}:{}", property.value));
+        let mut ignored = Vec::new();
+        for rule in event.all("RRULE").chain(event.all("EXRULE")) {
+            ignored.extend(Rule::new(rule.value).extensions().map(str::to_owned));
+        }
+        if self.timing(event).is_some_and(|timing| self.length(event, timing.start, &timing.zone).is_none()) {
+            ignored.extend(written("DTEND").or_else(|| written("DURATION")));
+        }
+        ignored.extend(written("STATUS").filter(|_| !event.has("STATUS", "CONFIRMED")));
+        let range = event.get("RECURRENCE-ID").and_then(|original| original.parameter("RANGE"));
+        ignored.extend(range.filter(|range| *range != "THISANDFUTURE").map(|range| format!("RANGE={range}")));
+        ignored
+    }
+
+    /// Whether it is an open to-do or a journal entry that may fall on the days that are read.
+    pub fn is_dated_task(&self, entry: &Component<'_>) -> bool {
+        let is_open = !is_cancelled(entry) && !entry.has("STATUS", "COMPLETED") && entry.get("COMPLETED").is_none();
+        let Some(date) = entry.get("DUE").or_else(|| entry.get("DTSTART")) else { return false };
+        let is_in_range = Moment::parse(date.value).is_none_or(|at| (self.from..=self.to).contains(&at.local.date()));
+        (entry.is("VTODO") || entry.is("VJOURNAL")) && is_open && (is_in_range || entry.get("RRULE").is_some())
     }
 
     /// Whether it names a zone in which it starts at another hour than in the result.
