@@ -125,3 +125,30 @@ fn no_mix_of_replies_fails_or_takes_a_question_for_an_answer() {
         assert!(sent.questions.iter().all(|question| !found.contains(question)), "{form}");
     }
 }
+
+#[test]
+fn prose_at_the_very_end_of_a_mail_is_left_over() {
+    let sent = Sent::new();
+    for ending in [
+        "This email is confidential.",
+        "Legal notice:\nOnly the addressee may read this message and its attachments. If it\nreached you in error, delete it.",
+        "*** Diese Nachricht ist vertraulich. ***",
+        "AVISO LEGAL\nEste mensaje es confidencial.",
+    ] {
+        for (gap, quoted) in [("\n", ""), ("\n\n", ""), ("\n\n", "\n\nFrom: Sam\n\n{m}\nSam")] {
+            let text = sent.reply(&format!("1. {{1}}\n2. {{2}}\n3. {{3}}{gap}{ending}{quoted}"));
+            let found = sent.scene.ask("import_answers", json!({ "text": text, "preview": true }));
+            assert_eq!(found[2]["text"], ANSWERS[2], "{text}");
+            assert!(ending.lines().all(|line| list(&found[2]["left_over"]).contains(&json!(line))), "{found}");
+        }
+    }
+    for (more, ending) in [
+        ("It is very old.", "Thanks,\nAda\n\nThis email is confidential."),
+        ("It is very old.", "Sent from my iPhone"),
+        ("It cost £40.", "This email is confidential."),
+        ("We love it!", ""),
+    ] {
+        let found = sent.read(&format!("1. {{1}}\n2. {{2}}\n3. A scale.\n\n{more}\n\n{ending}"));
+        assert_eq!(found[2], format!("A scale.\n\n{more}"));
+    }
+}

@@ -9,6 +9,8 @@ use super::reply_lines::Line;
 
 /// A line of this many bytes was probably broken by the mail program.
 const WRAPPED: usize = 58;
+/// No mail program breaks lines later than after this many characters.
+const WIDTH_MAX: usize = 78;
 const NAME_WORDS: usize = 3;
 const PHONE_DIGITS: usize = 7;
 
@@ -55,6 +57,10 @@ fn is_item(text: &str) -> bool {
     (text.starts_with(['-', '•', '*']) && !is_name(text.trim_start_matches('-'))) || number(text, false).is_some()
 }
 
+fn has_figure(text: &str) -> bool {
+    has_time(text) || text.contains(['£', '$', '€'])
+}
+
 /// Whether a line has the shape of a sentence, a list's item, a time or a price. Signatures and programs' notices don't.
 pub(super) fn reads_as_answer(text: &str) -> bool {
     let count = text.split_whitespace().count();
@@ -62,8 +68,19 @@ pub(super) fn reads_as_answer(text: &str) -> bool {
     let is_closed = small > 0 && (ends_sentence(text) || text.ends_with(':'));
     let is_informal = text.starts_with(char::is_lowercase) && count > 1 && !has_contact(text);
     let is_long = text.len() >= WRAPPED && small * 2 > count;
-    let has_figure = has_time(text) || text.contains(['£', '$', '€']);
-    !text.contains('|') && (is_closed || is_informal || is_long || has_figure || is_item(text))
+    !text.contains('|') && (is_closed || is_informal || is_long || has_figure(text) || is_item(text))
+}
+
+/// Formal prose at the very end of a mail. Its shape doesn't tell whether the client or their mail server wrote it.
+fn may_be_disclaimer(paragraph: &[&Line<'_>]) -> bool {
+    let is_heading = |text: &str| text.ends_with(':') || !text.contains(char::is_lowercase);
+    let Some(line) = paragraph.iter().find(|line| line.text.len() >= WRAPPED || !is_heading(&line.text)) else {
+        return false;
+    };
+    let text = line.text.trim_matches('*');
+    let is_prose = text.trim_end().ends_with('.') || (text.len() >= WRAPPED && !ends_sentence(text));
+    let is_detail = line.text.starts_with("* ") || is_item(text) || has_figure(text);
+    line.sender.is_empty() && !line.is_in_body && is_prose && !is_detail && !text.starts_with(char::is_lowercase)
 }
 
 enum Next {
@@ -94,7 +111,12 @@ fn next(last: &Line<'_>, rest: &[&Line<'_>], after_gap: bool, is_last: bool) -> 
     if !is_last {
         return Next::Take;
     }
-    let paragraph: Vec<_> = rest.iter().take_while(|line| !line.text.is_empty()).collect();
+    let paragraph: Vec<_> = rest.iter().copied().take_while(|line| !line.text.is_empty()).collect();
+    let may_be_wrapped = !after_gap && last.text.len() >= WRAPPED && last.text.chars().count() <= WIDTH_MAX;
+    let continues_sentence = is_announced || may_be_wrapped || last.text.ends_with(',');
+    if !continues_sentence && may_be_disclaimer(&paragraph) {
+        return Next::End;
+    }
     let is_signature = paragraph.len() == 1 || paragraph.iter().any(|line| has_contact(&line.text));
     let may_end = after_gap || (ends_sentence(&last.text) && is_signature);
     let is_over = line.is_after_rule || (may_end && !is_announced && !reads_as_answer(&line.text));

@@ -7,6 +7,7 @@ use contract::questions::Question;
 use super::bank::{Bank, Phrases, words};
 use super::reply::number;
 use super::reply_chat::{self, Sent, is_stamp};
+use super::reply_end::{is_farewell, is_name};
 
 /// A line of this many dashes separates. Two start a signature.
 const RULE_MIN: usize = 3;
@@ -42,6 +43,9 @@ pub(super) struct Line<'a> {
     pub notice: String,
     /// A line of dashes comes before it.
     pub is_after_rule: bool,
+    /// A farewell, a name, a mail program's footer or more of our quoted message follows it in the same mail. Disclaimers come
+    /// after all of these.
+    pub is_in_body: bool,
     /// Its index among all lines.
     pub place: usize,
 }
@@ -148,6 +152,20 @@ fn split<'a>(text: &str) -> Vec<Line<'a>> {
     lines
 }
 
+fn mark_bodies(lines: &mut [Line<'_>]) {
+    let footers = Phrases::of("words/footer");
+    let mut is_in_body = false;
+    for line in lines.iter_mut().rev() {
+        line.is_in_body = is_in_body;
+        is_in_body = match line.role {
+            Role::Text => is_in_body || is_farewell(&line.text) || is_name(&line.text),
+            Role::Question(_) | Role::Closing => true,
+            Role::Boundary => line.text == "--" || footers.at_start(&words(&line.text)).is_some(),
+            Role::Opening(_) => false,
+        };
+    }
+}
+
 /// A word with its line and its bytes there.
 type Word = (String, usize, std::ops::Range<usize>);
 
@@ -223,5 +241,6 @@ pub(super) fn lines<'a>(text: &str, ours: &'a Ours) -> Vec<Line<'a>> {
     for (place, line) in lines.iter_mut().enumerate() {
         line.place = place;
     }
+    mark_bodies(&mut lines);
     lines
 }
