@@ -140,3 +140,28 @@ fn offline_words_outlast_a_colleagues_paste() {
     }
     assert_eq!(json!([ada.team()["attention"], ben.team()["attention"]]), json!([[], []]));
 }
+
+#[test]
+fn pasted_posts_outlast_a_colleagues_offline_paste_and_discard() {
+    let Some(mut server) = TeamServer::start() else { return };
+    let (ada, ben) = bakery(&server);
+    set_up(&ada, &["linkedin"]);
+    plan(&ada);
+    [&ada, &ben].into_iter().for_each(|laptop| laptop.settles());
+    let week = drafts(&ben);
+    server.stop();
+    let same = post(&week[1], "Vouchers", VOUCHERS);
+    paste(&ada, &[post(&week[0], "Rye", RYE), same.clone(), post(&week[2], "Pastry", ANSWER)]);
+    paste(&ben, &[post(&week[0], "Terrace", TERRACE), same]);
+    ask(&ben, "discard_planned_drafts", json!({ "posts": [week[2]["post"]] }));
+    server.begin();
+    [&ada, &ben, &ada, &ben].into_iter().for_each(|laptop| laptop.settles());
+
+    let today = ask(&ben, "get_today", json!({}));
+    let is_displaced = |one: &&Value| domain::planning::is_displaced(one["post"].as_str().unwrap().parse().unwrap());
+    let text = |one: &Value| stored(&ben, one)["draft"]["base"]["parts"][0]["text"].take();
+    let mut texts: Vec<Value> =
+        list(&today["drafts"]).iter().filter(is_displaced).chain(&drafts(&ben)).map(text).collect();
+    texts.sort_by_key(Value::to_string);
+    assert_eq!(texts, [ANSWER, RYE, VOUCHERS, TERRACE]);
+}

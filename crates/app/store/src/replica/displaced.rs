@@ -13,7 +13,7 @@ use super::statement;
 use crate::error::StoreError;
 use crate::table;
 
-/// The planned drafts that are a person's, as they were before a pull, each with its pending changes.
+/// The planned drafts that are worth keeping, as they were before a pull, each with its pending changes.
 pub(super) struct Claims(Vec<(SlotDraft, Vec<Pending>)>);
 
 async fn slot_draft(db: &impl ConnectionTrait, post: PostId) -> Result<Option<SlotDraft>, StoreError> {
@@ -34,7 +34,7 @@ impl Claims {
         }
         let mut claims = Vec::new();
         for (post, changes) in changed {
-            let draft = slot_draft(db, post).await?.filter(|draft| !draft.post.deleted && draft.is_touched());
+            let draft = slot_draft(db, post).await?.filter(|draft| !draft.post.deleted && draft.is_worth_keeping());
             claims.extend(draft.map(|draft| (draft, changes)));
         }
         Ok(Self(claims))

@@ -31,10 +31,10 @@ pub(super) fn check_edit(view: View<'_>, old: &Post, read: u32, draft: &Draft, s
     if is_refused { Err(Reject::Stale { read, current: old.version }.into()) } else { Ok(()) }
 }
 
-/// A deletion names what was `seen` only if that wasn't reserved. It must not take a person's draft that it didn't know of.
+/// A deletion names what was `seen` only if that wasn't reserved. It must not take a person's or a writer's draft unseen.
 pub(super) fn check_deletion(view: View<'_>, old: &Post, seen: Option<ContentHash>) -> Decided<()> {
     let Some(seen) = seen else { return Ok(()) };
     let Some(slot) = slot_draft(view, old)? else { return Ok(()) };
-    let is_refused = slot.is_reserved() || (slot.is_touched() && seen != old.seen());
+    let is_refused = slot.is_reserved() || (slot.is_worth_keeping() && seen != old.seen());
     if is_refused { Err(Reject::NotAsRead.into()) } else { Ok(()) }
 }

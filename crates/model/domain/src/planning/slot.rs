@@ -52,10 +52,13 @@ impl SlotDraft {
         self.planned.kept || self.was_sent
     }
 
-    /// It is reserved or scheduled, or it has a person's words or choice of picture.
-    pub fn is_touched(&self) -> bool {
+    /// It is reserved or scheduled, or it has a person's words or choice of picture, or a writer's text. Only what the rules
+    /// made can be made again.
+    pub fn is_worth_keeping(&self) -> bool {
         let is_plans_own = exactly(&self.planned.proposals, &self.post.draft).is_some_and(|proposal| {
-            !proposal.topic.is_own() && self.chosen.text != Some(ChosenPicture::text_of(proposal))
+            proposal.model.is_empty()
+                && !proposal.topic.is_own()
+                && self.chosen.text != Some(ChosenPicture::text_of(proposal))
         });
         self.is_reserved() || self.post.schedule.is_some() || !is_plans_own
     }
