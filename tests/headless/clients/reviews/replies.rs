@@ -35,8 +35,10 @@ fn a_reply_survives_email_and_chat_and_damage_approves_nothing() {
     let (_folder, _ground, _clock, app) = ada::start();
     let cafe = Client::new(&app, "Harbour");
     let [first, second] = cafe.posts();
-    let (sent, comment) = (cafe.export(), "Größer, <b>bitte</b> & a=3D “so” 🥖");
-    let (text, older) = (reply(&sent, 200, "yn", comment), reply(&sent, 100, "nn", ""));
+    let sent = cafe.export();
+    let comment = "Größer, <b>bitte</b> & a=3D “so” 🥖";
+    let text = reply(&sent, 200, "yn", comment);
+    let older = reply(&sent, 100, "nn", "");
     let escape =
         |byte: u8| if byte.is_ascii_alphanumeric() { char::from(byte).to_string() } else { format!("={byte:02X}") };
     let (words, code) = text.rsplit_once('\n').unwrap();

@@ -19,7 +19,8 @@ pub const COPY: &str = "plan-copy-brief";
 
 pub fn brief_request(persona: PersonaId, from: Option<Date>) -> GetWeekBrief {
     let mut request = GetWeekBrief::default();
-    (request.persona, request.from) = (Some(persona), from);
+    request.persona = Some(persona);
+    request.from = from;
     request.contact_sheet = true;
     request
 }
@@ -52,10 +53,13 @@ pub struct Props {
 #[component]
 pub fn Chat(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
-    let (t, answer) = (texts.week_plan, &props.answer);
-    let (shown, copied) = (use_state_eq(|| false), use_state_eq(|| None::<GetWeekBrief>));
+    let t = texts.week_plan;
+    let answer = &props.answer;
+    let shown = use_state_eq(|| false);
+    let copied = use_state_eq(|| None::<GetWeekBrief>);
     // the choice of a model stays until it has reported one
-    let (offers_model, is_unfolded) = (*use_state(|| !props.has_model), use_state_eq(|| false));
+    let offers_model = *use_state(|| !props.has_model);
+    let is_unfolded = use_state_eq(|| false);
     let onchoosing = props.onchoosing.clone();
     use_effect_with(offers_model && (*is_unfolded || props.is_local_only), move |is_choosing| {
         if *is_choosing {
@@ -64,10 +68,16 @@ pub fn Chat(props: &Props) -> Html {
     });
     let brief = props.brief.data.clone().filter(|_| !props.brief.previous && props.brief.error.is_none());
     let copy = {
-        let (brief, request, copied, shown) = (brief.clone(), props.request.clone(), copied.setter(), shown.setter());
+        let brief = brief.clone();
+        let request = props.request.clone();
+        let copied = copied.setter();
+        let shown = shown.setter();
         Callback::from(move |_: MouseEvent| {
             let Some(brief) = brief.clone() else { return };
-            let (toaster, request, copied, shown) = (toaster.clone(), request.clone(), copied.clone(), shown.clone());
+            let toaster = toaster.clone();
+            let request = request.clone();
+            let copied = copied.clone();
+            let shown = shown.clone();
             spawn_local(async move {
                 if platform::copy(&brief.text).await.is_err() {
                     shown.set(true);
@@ -82,7 +92,8 @@ pub fn Chat(props: &Props) -> Html {
         })
     };
     let show = shown.setter().to_callback();
-    let (is_copied, is_refused) = (copied.as_ref() == Some(&props.request), props.brief.error.is_some());
+    let is_copied = copied.as_ref() == Some(&props.request);
+    let is_refused = props.brief.error.is_some();
     let weeks = vec![("0".into(), t.chat_this_week().into()), ("1".into(), t.chat_following_week().into())];
     let week = if props.request.from.is_some() { "1" } else { "0" };
     let import = {
