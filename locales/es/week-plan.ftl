@@ -146,6 +146,7 @@ chat-added =
        *[other] Se importaron { $count } borradores.
     }
 chat-unchanged = Estas publicaciones ya están en tu plan.
+chat-left-over = El chat también escribió esto, que no está en tus publicaciones
 chat-follow-up = Faltan publicaciones o hay que corregirlas. Envía el mensaje de seguimiento al mismo chat y pega también su respuesta.
 chat-copy-follow-up = Copiar seguimiento
 chat-other-way = Usar una clave de API o un modelo de este equipo

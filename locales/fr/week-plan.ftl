@@ -146,6 +146,7 @@ chat-added =
        *[other] { $count } brouillons importés.
     }
 chat-unchanged = Ces posts sont déjà dans votre plan.
+chat-left-over = Le chat a aussi écrit ceci, qui ne figure pas dans vos posts
 chat-follow-up = Des posts manquent ou sont à corriger. Envoyez la relance au même chat, puis collez aussi sa réponse.
 chat-copy-follow-up = Copier la relance
 chat-other-way = Utiliser une clé API ou un modèle sur cet ordinateur

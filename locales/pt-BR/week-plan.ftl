@@ -146,6 +146,7 @@ chat-added =
        *[other] { $count } rascunhos importados.
     }
 chat-unchanged = Esses posts já estão no seu plano.
+chat-left-over = O chat também escreveu isto, que não está nos seus posts
 chat-follow-up = Alguns posts estão faltando ou precisam de correção. Envie a mensagem de acompanhamento ao mesmo chat e cole a resposta também.
 chat-copy-follow-up = Copiar acompanhamento
 chat-other-way = Usar uma chave de API ou um modelo deste computador

@@ -113,6 +113,8 @@ fn an_answer_is_refused_completed_undone_and_pasted_after_a_restart() {
     shows(window, "#week-plan[data-writing='false']", 1);
     input.press("ctrl+v");
     window.see("These posts are already in your plan.");
+    window.find("//*[@id='plan-left-over'][@open]/p[. = 'Shall I change anything?']");
+    inspect(window, "week-chat-left-over");
     assert_eq!(drafts(window).len(), 7);
 }
 

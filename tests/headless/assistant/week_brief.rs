@@ -58,6 +58,7 @@ fn a_pasted_answer_replaces_the_rules_drafts_after_a_restart_and_adds_nothing_tw
         json!([list(&imported["added"]).len(), imported["doubtful"], imported["follow_up"]]),
         json!([3, [], null])
     );
+    assert_eq!(json!([imported["left_over"], imported["notes"]]), json!([["Here you go:"], []]));
     let week = drafts(&scene.laptop);
     assert_eq!(
         json!([week.len(), week[0]["model"], week[0]["topic"]["source"]["text"]]),

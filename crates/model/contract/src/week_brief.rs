@@ -73,6 +73,9 @@ pub struct WeekImported {
     pub doubtful: Vec<PostId>,
     /// What else the user should know, in their language: the answer was cut off, or a post got another time.
     pub notes: Vec<String>,
+    /// The answer's words that are in no post, such as a greeting, a remark or an unknown field. Most answers have some.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub left_over: Vec<String>,
     /// A message for the same writer that asks for the missing posts and for corrections. Import its answer too.
     pub follow_up: Option<String>,
     /// What `get_suggested_name` now replies, if this answer gave that name.

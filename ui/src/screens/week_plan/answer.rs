@@ -17,6 +17,8 @@ use crate::i18n::Texts;
 use crate::platform;
 
 pub const FIELD: &str = "plan-answer";
+/// More left-over lines than these start folded.
+const UNFOLDED_MAX: usize = 3;
 
 thread_local! {
     /// Each persona's last import, if it has a follow-up. It outlasts the page.
@@ -134,5 +136,17 @@ pub fn remarks(done: &WeekImported, toaster: &Toaster) -> Html {
                 if done.follow_up.is_some() && (done.notes.is_empty() || !done.doubtful.is_empty()) { <p>{ t.chat_follow_up() }</p> }
             </Notice>
         </div>
+    }
+}
+
+/// Not a warning, since nearly every chat adds a greeting.
+pub fn left_over(done: &WeekImported, texts: &'static Texts) -> Html {
+    html! {
+        if !done.left_over.is_empty() {
+            <details id="plan-left-over" class="plan-left-over sm muted" open={done.left_over.len() <= UNFOLDED_MAX}>
+                <summary>{ texts.week_plan.chat_left_over() }</summary>
+                { for done.left_over.iter().map(|line| html! { <p dir="auto">{ line }</p> }) }
+            </details>
+        }
     }
 }

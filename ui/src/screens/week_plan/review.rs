@@ -19,7 +19,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::add::use_add;
-use super::answer::{remarks, use_answer};
+use super::answer::{left_over, remarks, use_answer};
 use super::calendar::use_planned_drafts;
 use super::card::{Act, Card, Stage, element_id};
 use super::chat::{COPY, Chat, brief_request, use_local_only};
@@ -398,7 +398,7 @@ pub fn Review(props: &Props) -> Html {
                 <div id="week-plan" class="week-plan" data-writing={is_writing.to_string()}>
                     if let Some(error) = error { { failure(error, texts) } }
                     if let Some((done, week)) = result { { outcome(done, week, has_team, &open, texts) } }
-                    if let Some(done) = imported { { remarks(done, &toaster) } }
+                    if let Some(done) = imported { { remarks(done, &toaster) }{ left_over(done, texts) } }
                     if may_edit { <SuggestedName {persona} /><RedrawQuestion {persona} />{ add.notice } }
                     if has_chat {
                         <Chat {request} {brief} piece={piece.as_ref().map(|done| AttrValue::from(done.title.clone()))} answer={answer.clone()} {is_local_only} has_model={has_model == Some(true)} onweek={weeks.setter().to_callback()}

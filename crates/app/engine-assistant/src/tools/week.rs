@@ -132,6 +132,7 @@ async fn import(call: &Call, arguments: PlanArguments) -> Result<WeekReply, ApiE
         "unchanged": imported.unchanged,
         "doubtful": imported.doubtful,
         "notes": imported.notes,
+        "left_over": imported.left_over,
         "follow_up": imported.follow_up,
         "suggested_name": imported.suggested_name,
     });

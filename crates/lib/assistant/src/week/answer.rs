@@ -1,22 +1,16 @@
-//! Finds the whole posts in a pasted answer. It is untrusted input.
+//! A writer's plan, and how a post is made from its fields. They are untrusted input.
 
 use domain::document::planned_draft::Format;
 use domain::image_cards::Fields;
 use jiff::civil::{Date, DateTime, Time};
 use serde_json::{Map, Value};
 
-use super::brief::HEADING;
-use super::json::{Reader, key};
 use super::looks::Remarks;
 use super::{formats, marks, slot};
 use crate::links::{is_hashtag, split_tail};
 use crate::week_plan::shortened;
 use crate::words::visible;
 
-/// Four a day, as a week's slots.
-const POSTS_MAX: usize = 28;
-/// Characters of all of a post's texts. No network's post is that long, with its slides and quotations.
-const POST_MAX: usize = 20_000;
 /// Characters of a card's headline.
 const HEADLINE_MAX: usize = 60;
 /// No library that a writer is shown has more photos.
@@ -34,6 +28,8 @@ pub struct Plan {
     pub is_incomplete: bool,
     /// The posts that a later answer of the same conversation replaces.
     pub superseded: Vec<Post>,
+    /// The prose around the posts, and the fields that weren't used.
+    pub left_over: Vec<String>,
     pub(super) remarks: Remarks,
 }
 
@@ -90,72 +86,10 @@ impl Plan {
     /// # Errors
     /// It has no whole post, or far too many.
     pub fn read(pasted: &str) -> Result<Self, Unreadable> {
-        Self::read_near(pasted, None)
+        super::pasted::read_near(pasted, None)
     }
 
-    /// As [`Plan::read`]. Without a code, `today` settles a slot that has no year or can be read in two ways.
-    pub(super) fn read_near(pasted: &str, today: Option<Date>) -> Result<Self, Unreadable> {
-        let text = unquoted(pasted);
-        let mut answers: Vec<Vec<Post>> = Vec::new();
-        let mut posts = Vec::new();
-        let mut count = 0;
-        let (mut plan, mut reader) = (Self::default(), Reader::new(&text));
-        let (mut is_open, mut is_damaged) = (false, false);
-        while let Some(at) = reader.rest.find(['{', '"', '“', '”', '„', '\'', '[', ']']) {
-            let here = reader.rest.get(at..).unwrap_or_default();
-            // a mark's bracket doesn't end the list of posts
-            let after_mark = marks::after_mark(here).filter(|_| !is_empty_list(here));
-            reader.rest = after_mark.unwrap_or(here);
-            if after_mark.is_some() {
-                continue;
-            }
-            if here.starts_with('{') {
-                if let Some(post) = reader.object(0, &["posts", "plan"]).as_ref().and_then(post) {
-                    if post.words().len() > 4 * POST_MAX || count >= 4 * POSTS_MAX {
-                        return Err(Unreadable::TooLarge);
-                    }
-                    posts.push(post);
-                    count += 1;
-                    continue;
-                }
-            } else if let Some((name, rest)) = key(here, true) {
-                let value =
-                    || marks::after_marks(rest).chars().skip(1).take(60).take_while(|c| !"\"“”'\n".contains(*c));
-                match name {
-                    "plan" => plan.code = Some(value().collect()),
-                    "writer" => plan.writer = value().collect(),
-                    "posts" => is_open = true,
-                    "business" | "general" | "backdrops" | "poor" => {
-                        reader.rest = rest;
-                        plan.remark(name, reader.value(0, false).as_ref());
-                    }
-                    // outside a whole post
-                    "slot" => is_damaged |= !String::from_iter(value()).starts_with("YYYY"),
-                    _ => {}
-                }
-            }
-            is_open &= !here.starts_with(']');
-            let is_boundary = here.starts_with(']') || key(here, true).is_some_and(|(name, _)| name == "posts");
-            if is_boundary && !posts.is_empty() {
-                answers.push(std::mem::take(&mut posts));
-            }
-            reader.rest = here.get(here.ceil_char_boundary(1)..).unwrap_or_default();
-        }
-        let first = plan.first_day().or(today);
-        answers.into_iter().chain([posts]).for_each(|answer| plan.add(answer, first));
-        plan.is_incomplete = is_open || is_damaged;
-        plan.add_headlines();
-        match plan.posts.len() {
-            0 if is_damaged => Err(Unreadable::CutOff),
-            0 if text.contains(HEADING.trim_start_matches("# ")) => Err(Unreadable::IsBrief),
-            0 if is_open => Err(Unreadable::CutOff),
-            0 => Err(Unreadable::NoPlan),
-            1..=POSTS_MAX => Ok(plan),
-            _ => Err(Unreadable::TooLarge),
-        }
-    }
-
-    fn remark(&mut self, name: &str, value: Option<&Value>) {
+    pub(super) fn remark(&mut self, name: &str, value: Option<&Value>) {
         match name {
             "business" => self.remarks.business = plain(value).split_whitespace().collect::<Vec<_>>().join(" "),
             "general" => self.remarks.general = numbers(value),
@@ -165,7 +99,7 @@ impl Plan {
     }
 
     /// A photo without card words gets its post's title as a headline, unless the writer wants it bare.
-    fn add_headlines(&mut self) {
+    pub(super) fn add_headlines(&mut self) {
         // the brief of version 0.5.0 asked for no remarks, and took a missing card as the wish for a bare photo
         if self.remarks == Remarks::default() {
             return;
@@ -179,14 +113,8 @@ impl Plan {
         }
     }
 
-    /// The first day of the week that its code names.
-    pub(super) fn first_day(&self) -> Option<Date> {
-        let (_, day) = self.code.as_deref()?.trim().split_once('-')?;
-        Date::strptime("%Y%m%d", day.get(..8)?).ok()
-    }
-
     /// Adds one answer's posts, each in place of an earlier answer's for its slot.
-    fn add(&mut self, answer: Vec<Post>, first: Option<Date>) {
+    pub(super) fn add(&mut self, answer: Vec<Post>, first: Option<Date>) {
         let mut earlier: Vec<usize> = (0..self.posts.len()).collect();
         for mut post in answer {
             (post.day, post.time) = slot::read(&post.slot, first);
@@ -223,27 +151,8 @@ impl Post {
     }
 }
 
-fn is_empty_list(text: &str) -> bool {
-    text.strip_prefix('[').is_some_and(|rest| rest.trim_start().starts_with(']'))
-}
-
-/// Without what an email program, a word processor or a Markdown export adds.
-fn unquoted(pasted: &str) -> String {
-    let text = visible(&pasted.replace("\r\n", "\n").replace(['\r', '\u{2028}'], "\n"));
-    let text = if text.contains("&quot;:") { text.replace("&quot;", "\"").replace("&amp;", "&") } else { text };
-    let lines = text.lines().map(|line| line.trim_start_matches(|c: char| c == '>' || c.is_whitespace()).trim_end());
-    let text = lines.collect::<Vec<_>>().join("\n");
-    // so that looking ahead over white space stays cheap
-    let mut spaces = 0;
-    let is_kept = |letter: &char| {
-        spaces = if letter.is_whitespace() { spaces + 1 } else { 0 };
-        spaces <= 4
-    };
-    text.chars().filter(is_kept).collect::<String>().replace("\\[", "[").replace("\\]", "]")
-}
-
 /// Plain text, without a chat's citation marks and emphasis.
-fn plain(value: Option<&Value>) -> String {
+pub(super) fn plain(value: Option<&Value>) -> String {
     match value {
         Some(Value::String(text)) => marks::cleaned(&visible(text).replace("**", "")).trim().to_owned(),
         Some(Value::Array(_)) => lines(value).join("\n"),
@@ -276,6 +185,12 @@ fn icons(names: &str) -> String {
     shortened(&names.replace('\n', ", "), HEADLINE_MAX)
 }
 
+/// Each with its `#`. Some may be no valid hashtags.
+pub(super) fn tags(value: Option<&Value>) -> Vec<String> {
+    let all = lines(value).join(",").replace(' ', "");
+    all.split(['#', ',']).filter(|tag| !tag.is_empty()).map(|tag| format!("#{tag}")).collect()
+}
+
 fn slide(value: &Value) -> (String, String) {
     match value {
         Value::Object(fields) => (plain(fields.get("headline").or(fields.get("title"))), plain(fields.get("text"))),
@@ -284,7 +199,7 @@ fn slide(value: &Value) -> (String, String) {
 }
 
 /// `None` for another object, and for the brief's example.
-fn post(fields: &Map<String, Value>) -> Option<Post> {
+pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
     let text = |name: &str| plain(fields.get(name));
     let slot = ["slot", "date", "day", "time"].map(text).join(" ").trim().to_owned();
     if slot.starts_with("YYYY") || !["slot", "support", "format"].iter().any(|name| fields.contains_key(*name)) {
@@ -307,9 +222,7 @@ fn post(fields: &Map<String, Value>) -> Option<Post> {
         body.to_owned()
     };
     let (body, short) = (body("text"), body("short"));
-    for tags in lines(fields.get("hashtags")) {
-        tags.split(['#', ',']).for_each(|tag| add_tag(format!("#{}", tag.replace(' ', ""))));
-    }
+    tags(fields.get("hashtags")).into_iter().for_each(add_tag);
     let mut card: Fields = match fields.get("card") {
         Some(Value::Object(card)) => card.iter().map(|(id, text)| (id.clone(), plain(Some(text)))).collect(),
         other => Fields::from([("headline".to_owned(), plain(other))]),

@@ -58,7 +58,7 @@ lettering, write `\"card\": null`.
 - Choose a photo for a named person or a particular product only if its description or the text beside it shows that it is that one. \
 A quotation's photo shows what it praises, never a person.";
 
-const FIELDS: &str = "\
+pub(super) const FIELDS: &str = "\
 - `card`: `headline` (up to 60 characters), `stress` (the word or two of it that matter most) and, only if needed, `text` (up to 80, \
 line breaks are kept), `price` (only the amount) for an offer, `date` and `place` for an event, or `items` (a numbered list of up to 5 \
 short lines, so not for hours or prices). A quotation's `headline` is the exact words (up to 140 characters), and `author` who said them.

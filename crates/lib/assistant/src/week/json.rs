@@ -3,17 +3,21 @@
 //!
 //! It never completes a value that was cut off, which is why no repair library does this job.
 
+use std::collections::BTreeMap;
+
 use serde_json::{Map, Value};
 
 use super::marks::{after_mark, after_marks};
 
 const DEPTH_MAX: usize = 4;
 /// Characters of a key.
-const KEY_MAX: usize = 24;
+const KEY_MAX: usize = 48;
 pub(super) const QUOTES: [char; 7] = ['"', '“', '”', '„', '\'', '‘', '’'];
 
 pub(super) struct Reader<'a> {
     pub rest: &'a str,
+    /// Comments, marks, and fields that a later one of the same name replaces.
+    pub skipped: Vec<&'a str>,
     /// Bytes that may still be read. A failed object is read again from inside, and this keeps that linear.
     fuel: usize,
 }
@@ -22,9 +26,14 @@ pub(super) struct Reader<'a> {
 pub(super) fn key(text: &str, is_quoted: bool) -> Option<(&str, &str)> {
     let text = text.trim_start();
     let inner = text.strip_prefix(QUOTES).or((!is_quoted).then_some(text))?;
-    let end = inner.bytes().take(KEY_MAX).position(|byte| !byte.is_ascii_alphabetic() && byte != b'_')?;
+    let has_quotes = inner.len() < text.len();
+    let is_in_name = |letter: char| match has_quotes {
+        true => letter.is_alphanumeric() || "_- ".contains(letter),
+        false => letter.is_ascii_alphabetic() || letter == '_',
+    };
+    let (end, _) = inner.char_indices().take(KEY_MAX).find(|(_, letter)| !is_in_name(*letter))?;
     let (name, rest) = inner.split_at_checked(end)?;
-    let rest = if inner.len() < text.len() { rest.strip_prefix(QUOTES)? } else { rest };
+    let rest = if has_quotes { rest.strip_prefix(QUOTES)? } else { rest };
     Some((name, rest.trim_start().strip_prefix(':')?)).filter(|_| !name.is_empty())
 }
 
@@ -46,7 +55,7 @@ fn closes(rest: &str, in_list: bool) -> bool {
 
 impl<'a> Reader<'a> {
     pub(super) const fn new(text: &'a str) -> Self {
-        Self { rest: text, fuel: 8 * text.len() }
+        Self { rest: text, skipped: Vec::new(), fuel: 8 * text.len() }
     }
 
     fn next(&mut self) -> Option<char> {
@@ -61,16 +70,26 @@ impl<'a> Reader<'a> {
     fn peek(&mut self) -> Option<char> {
         loop {
             match self.rest.chars().next()? {
-                '/' if self.rest.starts_with("//") => while self.next()? != '\n' {},
+                '/' if self.rest.starts_with("//") => {
+                    let start = self.rest;
+                    while self.next()? != '\n' {}
+                    self.skipped.push(self.since(start));
+                }
                 letter if letter.is_whitespace() || letter == ',' => drop(self.next()?),
                 letter => return Some(letter),
             }
         }
     }
 
+    /// What was read since `start` was the rest.
+    fn since(&self, start: &'a str) -> &'a str {
+        start.get(..start.len() - self.rest.len()).unwrap_or_default()
+    }
+
     fn skip_to(&mut self, rest: &'a str) -> Option<()> {
         self.fuel = self.fuel.checked_sub(self.rest.len() - rest.len())?;
-        self.rest = rest;
+        let start = std::mem::replace(&mut self.rest, rest);
+        self.skipped.push(self.since(start));
         Some(())
     }
 
@@ -87,10 +106,12 @@ impl<'a> Reader<'a> {
     pub(super) fn object(&mut self, depth: usize, wrappers: &[&str]) -> Option<Map<String, Value>> {
         self.next().filter(|_| depth < DEPTH_MAX)?;
         let mut fields = Map::new();
+        let mut written = BTreeMap::new();
         while self.peek_past_marks()? != '}' {
             let (name, rest) = key(self.rest, false).filter(|(name, _)| !wrappers.contains(name))?;
-            self.rest = rest;
+            let start = std::mem::replace(&mut self.rest, rest);
             fields.insert(name.to_ascii_lowercase(), self.value(depth + 1, false)?);
+            self.skipped.extend(written.insert(name.to_ascii_lowercase(), self.since(start)));
         }
         self.next().map(|_| fields)
     }

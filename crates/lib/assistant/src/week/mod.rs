@@ -9,6 +9,7 @@ mod check;
 mod formats;
 mod json;
 mod layout;
+mod left_over;
 pub mod looks;
 mod marks;
 mod material;

@@ -1,24 +1,146 @@
-//! What an import needs to know of a pasted plan. This module is not part of the offered API.
+//! Finds the whole posts in a pasted answer, which is untrusted input. This module is not part of the offered API.
+
+use std::collections::HashSet;
 
 use domain::document::planned_draft::Topic;
 use jiff::civil::Date;
 
-use super::{Plan, Post, Unreadable};
+use super::answer::post;
+use super::brief::HEADING;
+use super::json::{QUOTES, Reader, key};
+use super::left_over::LeftOver;
+use super::{Plan, Post, Unreadable, marks};
+use crate::words::{stems, visible};
+
+/// Four a day, as a week's slots.
+const POSTS_MAX: usize = 28;
+/// Characters of all of a post's texts. No network's post is that long, with its slides and quotations.
+const POST_MAX: usize = 20_000;
+/// Characters of a plan's code, and of its writer's name.
+const LABEL_MAX: usize = 60;
 
 /// As [`Plan::read`]. Without a code, `today` settles a slot that has no year or can be read in two ways.
 ///
 /// # Errors
 /// It has no whole post, or far too many.
-pub fn read_near(pasted: &str, today: Date) -> Result<Plan, Unreadable> {
-    Plan::read_near(pasted, Some(today))
+pub fn read_near(pasted: &str, today: Option<Date>) -> Result<Plan, Unreadable> {
+    let text = unquoted(pasted);
+    let mut answers: Vec<Vec<Post>> = Vec::new();
+    let mut posts = Vec::new();
+    let mut count = 0;
+    let mut plan = Plan::default();
+    let mut reader = Reader::new(&text);
+    let mut left_over = LeftOver::new(&text);
+    let mut is_open = false;
+    let mut is_damaged = false;
+    while let Some(at) = reader.rest.find(['{', '"', '“', '”', '„', '\'', '[', ']']) {
+        let here = reader.rest.get(at..).unwrap_or_default();
+        // a mark's bracket doesn't end the list of posts
+        let after_mark = marks::after_mark(here).filter(|_| !is_empty_list(here));
+        reader.rest = after_mark.unwrap_or(here);
+        if after_mark.is_some() {
+            continue;
+        }
+        reader.skipped.clear();
+        if here.starts_with('{') {
+            if let Some(fields) = reader.object(0, &["posts", "plan"])
+                && let Some(post) = post(&fields)
+            {
+                if post.words().len() > 4 * POST_MAX || count >= 4 * POSTS_MAX {
+                    return Err(Unreadable::TooLarge);
+                }
+                left_over.mark_read(here, reader.rest);
+                left_over.add_unused(&post, &fields, &reader.skipped);
+                posts.push(post);
+                count += 1;
+                continue;
+            }
+        } else if let Some((name, rest)) = key(here, true) {
+            is_open |= name == "posts";
+            // outside a whole post
+            is_damaged |= name == "slot" && !label(rest).0.starts_with("YYYY");
+            reader.rest = rest;
+            if let Some(after) = read_field(&mut plan, name, &mut reader) {
+                left_over.mark_read(here, after);
+            }
+        }
+        is_open &= !here.starts_with(']');
+        let is_boundary = here.starts_with(']') || key(here, true).is_some_and(|(name, _)| name == "posts");
+        if is_boundary && !posts.is_empty() {
+            answers.push(std::mem::take(&mut posts));
+        }
+        reader.rest = here.get(here.ceil_char_boundary(1)..).unwrap_or_default();
+    }
+    let first = first_day(&plan).or(today);
+    answers.into_iter().chain([posts]).for_each(|answer| plan.add(answer, first));
+    plan.is_incomplete = is_open || is_damaged;
+    plan.add_headlines();
+    match plan.posts.len() {
+        0 if is_damaged => Err(Unreadable::CutOff),
+        0 if text.contains(HEADING.trim_start_matches("# ")) => Err(Unreadable::IsBrief),
+        0 if is_open => Err(Unreadable::CutOff),
+        0 => Err(Unreadable::NoPlan),
+        1..=POSTS_MAX => Ok(Plan { left_over: left_over.into_lines(), ..plan }),
+        _ => Err(Unreadable::TooLarge),
+    }
+}
+
+/// Reads the value of one of the plan's own fields, and returns what follows it. `None` for any other field.
+fn read_field<'a>(plan: &mut Plan, name: &str, reader: &mut Reader<'a>) -> Option<&'a str> {
+    let (text, after) = label(reader.rest);
+    match name {
+        "plan" => plan.code = Some(text.to_owned()),
+        "writer" => text.clone_into(&mut plan.writer),
+        "posts" => return Some(reader.rest),
+        "business" | "general" | "backdrops" | "poor" => {
+            let value = reader.value(0, false);
+            plan.remark(name, value.as_ref());
+            return value.map(|_| reader.rest);
+        }
+        _ => return None,
+    }
+    Some(after)
+}
+
+/// The short string that `text` starts with, even if it is cut off, and what follows it.
+fn label(text: &str) -> (&str, &str) {
+    let Some(inner) = marks::after_marks(text).strip_prefix(QUOTES) else { return ("", text) };
+    let letters = inner.chars().take(LABEL_MAX).take_while(|letter| !"\"“”'\n".contains(*letter));
+    let (label, rest) = inner.split_at_checked(letters.map(char::len_utf8).sum()).unwrap_or_default();
+    (label, rest.strip_prefix(QUOTES).unwrap_or(rest))
+}
+
+fn is_empty_list(text: &str) -> bool {
+    text.strip_prefix('[').is_some_and(|rest| rest.trim_start().starts_with(']'))
+}
+
+/// Without what an email program, a word processor or a Markdown export adds.
+fn unquoted(pasted: &str) -> String {
+    let text = visible(&pasted.replace("\r\n", "\n").replace(['\r', '\u{2028}'], "\n"));
+    let text = if text.contains("&quot;:") { text.replace("&quot;", "\"").replace("&amp;", "&") } else { text };
+    let lines = text.lines().map(|line| line.trim_start_matches(|c: char| c == '>' || c.is_whitespace()).trim_end());
+    let text = lines.collect::<Vec<_>>().join("\n");
+    // so that looking ahead over white space stays cheap
+    let mut spaces = 0;
+    let is_kept = |letter: &char| {
+        spaces = if letter.is_whitespace() { spaces + 1 } else { 0 };
+        spaces <= 4
+    };
+    text.chars().filter(is_kept).collect::<String>().replace("\\[", "[").replace("\\]", "]")
 }
 
 /// The first day of the week that its code names.
 pub fn first_day(plan: &Plan) -> Option<Date> {
-    plan.first_day()
+    let (_, day) = plan.code.as_deref()?.trim().split_once('-')?;
+    Date::strptime("%Y%m%d", day.get(..8)?).ok()
 }
 
-/// Whether the post only tidies or cuts the owner's `own` words.
+/// Whether the post only tidies the owner's `own` words: it quotes them, and either keeps half of them or is mostly cut from them.
 pub fn polishes(post: &Post, own: &Topic) -> bool {
-    post.polishes(own)
+    // a question or a lead-in isn't the owner's
+    let lines = own.source.text.lines().filter(|line| *line != own.origin && !line.ends_with(':'));
+    let theirs: HashSet<String> = lines.flat_map(stems).collect();
+    let written = stems(&post.text);
+    let shared = written.iter().filter(|stem| theirs.contains(*stem)).count();
+    post.quotes(&own.source.text) && 2 * shared >= theirs.len().min(written.len().max(1))
 }

@@ -10,7 +10,7 @@ use jiff::civil::Date;
 use super::support::{spaced, tokens};
 use super::{Post, Week};
 use crate::week_plan::last_day;
-use crate::words::{cut, stems};
+use crate::words::cut;
 
 /// Starts the mark after a line that has a post.
 pub(super) const USED: &str = "[used ";
@@ -69,16 +69,6 @@ impl Post {
             !own.is_empty() && (words.contains(&spaced(quotation)) || 2 * own.intersection(&theirs).count() > own.len())
         };
         self.support.iter().any(is_from_it)
-    }
-
-    /// Whether it only tidies the owner's `own` words: it quotes them, and either keeps half of them or is mostly cut from them.
-    pub(super) fn polishes(&self, own: &Topic) -> bool {
-        // a question or a lead-in isn't the owner's
-        let lines = own.source.text.lines().filter(|line| *line != own.origin && !line.ends_with(':'));
-        let theirs: HashSet<String> = lines.flat_map(stems).collect();
-        let written = stems(&self.text);
-        let shared = written.iter().filter(|stem| theirs.contains(*stem)).count();
-        self.quotes(&own.source.text) && 2 * shared >= theirs.len().min(written.len().max(1))
     }
 }
 

@@ -183,6 +183,43 @@ fn two_posts_for_one_slot_both_stay_unless_the_second_is_from_a_later_answer() {
 }
 
 #[test]
+fn words_around_the_posts_are_left_over_but_not_the_brief_or_citations() {
+    let left_over = |text: &str| Plan::read(text).unwrap().left_over;
+    let answer = answer();
+    for clean in [
+        answer.replace('\n', " "),
+        answer.replace("\"text\"", "[cite_start]\"text\""),
+        format!("{}\n```json\n{answer}\n```", week().brief()),
+    ] {
+        assert_eq!(left_over(&clean), [""; 0]);
+    }
+    let noted = answer.replacen('{', "{ \"note\": \"Closed on Monday\",", 1);
+    assert_eq!(
+        left_over(&format!("Here's your week:\n```json\n{noted}\n```\n(I guessed the price.)")),
+        ["Here's your week:", "\"note\": \"Closed on Monday\"", "(I guessed the price.)"]
+    );
+}
+
+#[test]
+fn what_a_post_does_not_use_is_left_over() {
+    for (field, unused) in [
+        (r#""first_comment": "Order now", "link": null"#, "first_comment: Order now"),
+        (r#""call-to-action 2": "Order now""#, "call-to-action 2: Order now"),
+        (r#""format": "reel""#, "format: reel"),
+        (r#""photo": [1111, 2222]"#, "photo: 1111, 2222"),
+        (r#""poll": { "options": ["Yes", "No"] }"#, "poll: options: Yes, No"),
+        (r#""card": { "headline": "Class", "date": "Friday", "badge": "New" }"#, "badge: New"),
+        (r#""slides": [{ "title": "Mix", "body": "Slowly" }]"#, "body: Slowly"),
+        (r#""alt": "A loaf", "alt": "A bun""#, r#""alt": "A loaf""#),
+        ("// check the day\n", "check the day"),
+    ] {
+        let plan = Plan::read(&format!(r#"{{ "slot": "", "title": "Rye", "text": "It is back.", {field} }}"#)).unwrap();
+        assert_eq!(plan.posts[0].text, "It is back.");
+        assert_eq!(plan.left_over, [format!("Rye · {unused}")]);
+    }
+}
+
+#[test]
 fn what_is_no_plan_says_why() {
     assert_eq!(Plan::read("Monday: post about rye. {\"text\": 3}"), Err(Unreadable::NoPlan));
     assert_eq!(Plan::read(&week().brief()), Err(Unreadable::IsBrief));
@@ -218,7 +255,7 @@ proptest! {
 
     #[test]
     fn any_slot_and_any_marks_are_read_without_a_panic(slot in "([0-9]{1,5}|[-/.:T 年]|Jan|pm|\\PC){0,12}", text in "a[\\[\\]{}【】¹.:^ a1\u{e200}-\u{e202}]{0,30}") {
-        let plan = assistant::week::pasted::read_near(&post(&slot, &text).to_string(), jiff::civil::date(2030, 1, 7));
+        let plan = assistant::week::pasted::read_near(&post(&slot, &text).to_string(), Some(jiff::civil::date(2030, 1, 7)));
         prop_assert!(plan.is_err() || plan.unwrap().posts[0].text.starts_with('a'));
     }
 

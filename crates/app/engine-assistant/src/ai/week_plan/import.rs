@@ -85,7 +85,7 @@ pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&st
         return Err(refusal(engine, Unreadable::TooLarge));
     }
     let today = engine.time_zone().to_datetime(engine.now()).date();
-    let plan = blocking(move || pasted::read_near(&text, today)).await?.map_err(|why| refusal(engine, why))?;
+    let plan = blocking(move || pasted::read_near(&text, Some(today))).await?.map_err(|why| refusal(engine, why))?;
     let first = first_day(engine, persona, &plan)?;
     let piece = plan
         .code
@@ -111,6 +111,7 @@ pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&st
     free.retain(|place| first.is_none_or(|first| place.slot.day() >= first) || eve != Some(planner.first_day()));
     let mut result = WeekImported::default();
     let remarks = Remarks::of(&plan);
+    result.left_over = plan.left_over;
     let posts = planner.assign(plan.posts, &mut free, &mut result);
     // the drafts that stay must not be repeated, but those of the rules give way sooner or later
     let by_rules = free.iter().filter(|place| planner.is_vacant(place) && place.entry.is_some());
