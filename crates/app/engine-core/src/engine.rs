@@ -70,8 +70,7 @@ pub struct Note {
     pub sentence: Option<&'static str>,
     /// The network's literal words, for the job's log.
     pub detail: String,
-    /// The number of the mutation that this one takes back. For a batch of an import: the batch that it continues.
-    pub undoes: Option<u64>,
+    pub history: History,
 }
 
 tokio::task_local! {
@@ -84,9 +83,34 @@ pub(crate) async fn in_background(work: impl Future<Output = ()>) {
     IN_BACKGROUND.scope((), work).await;
 }
 
-impl Note {
-    /// As [`Note::undoes`], it names no change. Undo and redo skip such an entry.
-    pub const UNLISTED: u64 = 0;
+/// How a change appears in undo and redo.
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
+pub enum History {
+    #[default]
+    New,
+    /// It takes back the log entry with this number. A batch of an import continues it instead.
+    Follows(u64),
+    /// The user didn't ask for it, so undo and redo skip it.
+    Unlisted,
+}
+
+impl History {
+    /// Reads the log's `undoes` column. Version 0.5 already stored an unlisted change as 0.
+    pub const fn from_column(undoes: Option<u64>) -> Self {
+        match undoes {
+            None => Self::New,
+            Some(0) => Self::Unlisted,
+            Some(entry) => Self::Follows(entry),
+        }
+    }
+
+    const fn column(self) -> Option<u64> {
+        match self {
+            Self::New => None,
+            Self::Unlisted => Some(0),
+            Self::Follows(entry) => Some(entry),
+        }
+    }
 }
 
 impl Done {
@@ -472,8 +496,9 @@ fn commit(
 ) -> Commit {
     let mut commit = Commit::of(context, mutation, writes.to_vec());
     commit.log.inverse = inverse.and_then(|inverse| serde_json::to_value(inverse).ok());
-    let is_unlisted = inverse.is_some() && IN_BACKGROUND.try_with(|()| ()).is_ok();
-    commit.log.undoes = note.undoes.or(is_unlisted.then_some(Note::UNLISTED));
+    let is_unlisted = note.history == History::New && inverse.is_some() && IN_BACKGROUND.try_with(|()| ()).is_ok();
+    let history = if is_unlisted { History::Unlisted } else { note.history };
+    commit.log.undoes = history.column();
     let jobs = writes.iter().filter_map(|record| match record {
         Record::Job(job) => Some(job),
         _ => None,

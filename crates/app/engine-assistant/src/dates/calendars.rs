@@ -14,7 +14,7 @@ use domain::id::DocumentId;
 use domain::{Mutation, Reject};
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
-use engine_core::engine::{Engine, Note};
+use engine_core::engine::{Engine, History, Note};
 use jiff::tz::TimeZone;
 use tokio::sync::{Mutex, MutexGuard};
 
@@ -44,10 +44,12 @@ pub(super) async fn write(engine: &Engine, writes: Vec<Write>) -> Result<Vec<u64
     Ok(undo)
 }
 
-/// For what the user didn't do, which must not get in the way of their undo and redo. Those skip an entry that refers to no change.
+/// For what the user didn't do, which must not get in the way of their undo and redo.
 pub(super) async fn write_unlisted(engine: &Engine, writes: Vec<Write>) -> Result<(), ApiError> {
     for write in writes {
-        engine.mutate_noting(Mutation::WriteDocument(write), Note { undoes: Some(0), ..Note::default() }).await?;
+        engine
+            .mutate_noting(Mutation::WriteDocument(write), Note { history: History::Unlisted, ..Note::default() })
+            .await?;
     }
     Ok(())
 }

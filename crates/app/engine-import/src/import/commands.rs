@@ -13,7 +13,7 @@ use domain::media::Media;
 use domain::mutation::ImportedPost;
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, Handle, handler};
-use engine_core::engine::Note;
+use engine_core::engine::{History, Note};
 use engine_core::errors::storage;
 use engine_core::lines::Accounts;
 use engine_core::transfers::Transfer;
@@ -207,7 +207,8 @@ async fn write_batch(
         posts.push(ImportedPost { post, draft: planned.draft, when: planned.row.when });
     }
     super::clients::keep_rejections(engine, rejected).await?;
-    let (keys, note) = (engine.fresh_keys(posts.len())?, Note { undoes: before, ..Note::default() });
+    let keys = engine.fresh_keys(posts.len())?;
+    let note = Note { history: before.map_or(History::New, History::Follows), ..Note::default() };
     Ok(engine.mutate_noting(Mutation::ImportPosts { posts, keys }, note).await?.undo())
 }
 

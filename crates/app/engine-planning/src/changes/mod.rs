@@ -10,7 +10,7 @@ use domain::post::{Draft, Post};
 use domain::series::Ahead;
 use domain::{Key, Mutation, Record};
 use engine_core::dispatch::{Call, handler};
-use engine_core::engine::Note;
+use engine_core::engine::{History, Note};
 use engine_core::errors::{internal, storage};
 use engine_inbox::undo::{undo_in_inbox, with_inbox_changes};
 use jiff::{SignedDuration, Timestamp};
@@ -86,7 +86,7 @@ async fn undo_entry(call: &Call, seq: u64) -> Result<(), ApiError> {
         }
         _ => {}
     }
-    let note = Note { undoes: Some(entry.seq), ..Note::default() };
+    let note = Note { history: History::Follows(entry.seq), ..Note::default() };
     let keys = engine.fresh_keys(Ahead::PLACES_MAX.max(PostsChange::POSTS_MAX))?;
     engine.mutate_noting(inverse.with_keys(keys), note).await?;
     Ok(())
@@ -158,15 +158,16 @@ impl Stacks {
     fn add(&mut self, entry: LoggedChange, now: Timestamp) {
         let lasts = if entry.name == "remove_account" { UNDO_REMOVAL } else { UNDO };
         let can_be_undone = entry.inverse.is_some() && now.duration_since(entry.at) <= lasts + TOLERANCE;
-        let Some(undone) = entry.undoes else {
-            // something new: what was taken back before leads nowhere
-            self.redo.clear();
-            self.undo.extend(known(entry).filter(|_| can_be_undone));
-            return;
+        let undone = match History::from_column(entry.undoes) {
+            History::Follows(undone) => undone,
+            History::Unlisted => return,
+            History::New => {
+                // something new: what was taken back before leads nowhere
+                self.redo.clear();
+                self.undo.extend(known(entry).filter(|_| can_be_undone));
+                return;
+            }
         };
-        if undone == Note::UNLISTED {
-            return;
-        }
         // an import undoes nothing: it names the batch that it continues
         if entry.name == "import_posts" {
             let before = self.undo.iter().position(|known| known.change.undo == undone).map(|at| self.undo.remove(at));
