@@ -35,9 +35,13 @@ pub struct Props {
 pub fn AnswerDialog(props: &Props) -> Html {
     let (texts, clock, toaster) = use_frame();
     let t = texts.client_review;
-    let (reviews, action) = (use_query(ListClientReviews {}), use_action());
-    let (chosen, reply, ticks) = (use_state_eq(|| props.review), use_state_eq(String::new), use_state_eq(Ticks::new));
-    let (open, redraw) = (use_query(ListClientStandings::default()).data.unwrap_or_default(), use_force_update());
+    let reviews = use_query(ListClientReviews {});
+    let action = use_action();
+    let chosen = use_state_eq(|| props.review);
+    let reply = use_state_eq(String::new);
+    let ticks = use_state_eq(Ticks::new);
+    let open = use_query(ListClientStandings::default()).data.unwrap_or_default();
+    let redraw = use_force_update();
     let pasted = use_state_eq(Pasted::default);
     let mut all = reviews.data.as_deref().cloned().unwrap_or_default();
     // a reply may answer an older review, or another persona's
@@ -46,17 +50,22 @@ pub fn AnswerDialog(props: &Props) -> Html {
     all.extend(unlisted);
     let review = all.iter().find(|one| Some(one.id) == *chosen).or(all.first());
     let choose = {
-        let (chosen, ticks) = (chosen.setter(), ticks.setter());
+        let chosen = chosen.setter();
+        let ticks = ticks.setter();
         Callback::from(move |id: Option<DocumentId>| {
             chosen.set(id);
             ticks.set(Ticks::new());
         })
     };
     let record = {
-        let (action, choose, reply) = (action.clone(), choose.clone(), reply.setter());
+        let action = action.clone();
+        let choose = choose.clone();
+        let reply = reply.setter();
         let pasted = pasted.clone();
         Callback::from(move |request: RecordReview| {
-            let (toaster, choose, reply) = (toaster.clone(), choose.clone(), reply.clone());
+            let toaster = toaster.clone();
+            let choose = choose.clone();
+            let reply = reply.clone();
             let pasted = pasted.clone();
             let new_text = request.review.is_none().then(|| request.reply.clone());
             action.run(request, move |done: RecordedReview| {
@@ -73,7 +82,8 @@ pub fn AnswerDialog(props: &Props) -> Html {
         })
     };
     let oninput = {
-        let (reply, record) = (reply.clone(), record.clone());
+        let reply = reply.clone();
+        let record = record.clone();
         Callback::from(move |text: String| {
             if text.len() >= reply.len() + PASTED_FROM {
                 record.emit(with_reply(&text));
@@ -178,7 +188,9 @@ fn answer(post: &SentPost, ticks: &Ticks) -> Option<bool> {
 }
 
 fn row(post: &SentPost, about: Html, is_stopped: bool, ticks: &UseStateHandle<Ticks>, texts: &'static Texts) -> Html {
-    let (t, number, ticks) = (texts.client_review, post.number, ticks.clone());
+    let t = texts.client_review;
+    let number = post.number;
+    let ticks = ticks.clone();
     let options: Vec<(AttrValue, AttrValue)> =
         [("true", t.approved()), ("false", t.changes()), ("open", t.unanswered())]
             .map(|(key, label)| (key.into(), label.into()))
