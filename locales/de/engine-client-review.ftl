@@ -31,6 +31,7 @@ picture = Bild
 picture-missing = Für diese Datei gibt es keine Vorschau.
 option = { $label }: { $value }
 not-shown = an den Beitrag angehängt, hier nicht gezeigt
+answer-removed = Der Änderungswunsch des Kunden wurde aus den erfassten Antworten entfernt.
 not-rejected = Der Kunde hat diesen Beitrag nicht abgelehnt, es gibt also nichts aufzuheben.
 not-a-guest = Nur ein Gast dieser Organisation kann als Kunde gelten.
 stopped-rejected = Der Kunde hat diesen Beitrag abgelehnt. Auf { $network } wurde nichts veröffentlicht. Senden Sie ihm eine geänderte Fassung oder heben Sie den Stopp auf.

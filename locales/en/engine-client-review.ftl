@@ -39,6 +39,7 @@ picture-missing = No preview is available for this file.
 # $label (String), $value (String)
 option = { $label }: { $value }
 not-shown = attached to the post, but not shown here
+answer-removed = The client’s request for changes was removed from the recorded answers.
 not-rejected = The client hasn’t rejected this post, so there is nothing to lift.
 not-a-guest = Only a guest of this organisation can count as the client.
 # $network (String)

@@ -31,6 +31,7 @@ picture = Imagen
 picture-missing = No hay vista previa de este archivo.
 option = { $label }: { $value }
 not-shown = se adjunta, pero no se muestra aquí
+answer-removed = La solicitud de cambios del cliente se quitó de las respuestas registradas.
 not-rejected = El cliente no ha rechazado esta publicación, así que no hay nada que levantar.
 not-a-guest = Solo un invitado de esta organización puede contar como el cliente.
 stopped-rejected = El cliente rechazó esta publicación. No se publicó nada en { $network }. Envíale una versión modificada o levanta el bloqueo.

@@ -31,6 +31,7 @@ picture = Image
 picture-missing = Aucun aperçu pour ce fichier.
 option = { $label } : { $value }
 not-shown = en pièce jointe, sans aperçu ici
+answer-removed = La demande de modifications du client a été retirée des réponses enregistrées.
 not-rejected = Le client n’a pas refusé cette publication, il n’y a donc rien à lever.
 not-a-guest = Seul un invité de cette organisation peut compter comme le client.
 stopped-rejected = Le client a refusé cette publication. Rien n’a été publié sur { $network }. Envoyez-lui une version modifiée ou levez le blocage.

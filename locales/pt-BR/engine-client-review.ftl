@@ -31,6 +31,7 @@ picture = Imagem
 picture-missing = Não há prévia deste arquivo.
 option = { $label }: { $value }
 not-shown = em anexo, mas não aparece aqui
+answer-removed = O pedido de alterações do cliente foi removido das respostas registradas.
 not-rejected = O cliente não rejeitou esta publicação, então não há nada a liberar.
 not-a-guest = Só um convidado desta organização pode contar como o cliente.
 stopped-rejected = O cliente rejeitou esta publicação. Nada foi publicado em { $network }. Envie uma versão alterada ou retire o bloqueio.

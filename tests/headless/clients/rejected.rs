@@ -199,7 +199,7 @@ const OPERATIONS: &[Row] = &[
         it.ask("duplicate_posts", json!({ "posts": [it.post], "days": 1 }));
     }),
     ("create_post", |it| {
-        let retyped = draft(&format!("{}!", it.text.to_uppercase()), &it.persona, &[&it.accounts[0]]);
+        let retyped = draft(&format!("{}! #offer", it.text.to_uppercase()), &it.persona, &[&it.accounts[0]]);
         it.publish(&it.ask("create_post", json!({ "draft": retyped }))["post"]);
     }),
     ("repeat_post edit_series", |it| {
@@ -303,6 +303,19 @@ fn no_operation_releases_a_rejected_post_and_every_reader_knows() {
     assert!(app.call("lift_client_stop", json!({ "post": untouched.post })).is_err(), "nothing is left to lift");
     ask(&app, "undo", json!({ "undo": lifted["undo"] }));
     assert!(!is_handed_over(&app, &untouched.post));
+}
+
+#[test]
+fn removing_the_answer_shows_who_lifted_the_stop() {
+    let (_folder, _ground, _clock, app) = ada::start();
+    ask(&app, "name_person", json!({ "name": "Ada" }));
+    let it = Rejected::new(&app, "harbour");
+    let removed = it.ask("import_review", json!({ "review": it.review, "unanswered": [1] }));
+    let shown = it.ask("list_client_posts", json!({}))[&it.post].take();
+    assert_eq!(json!([shown["state"], shown["stopped"], shown["lifted_by"]]), json!(["waiting", false, "Ada"]));
+    assert!(shown["lift_reason"].as_str().unwrap().contains("removed"), "{shown}");
+    it.ask("undo", json!({ "undo": removed["undo"] }));
+    assert!(it.is_stopped(&json!(it.post)));
 }
 
 #[test]

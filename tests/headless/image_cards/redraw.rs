@@ -75,6 +75,9 @@ fn a_redraw_lapses_sign_offs_and_skips_what_a_client_rejected_or_what_is_due() {
     let review = json!({ "persona": persona, "posts": [approved, rejected], "language": "english" });
     let review = ask(&app, "export_review", review)["review"].take();
     ask(&app, "import_review", json!({ "review": review, "approved": [1], "changes_requested": [2] }));
+    let mut edited = stored(&app, rejected);
+    edited["draft"]["base"]["parts"][0]["text"] = json!("Other words");
+    ask(&app, "edit_draft", json!({ "post": rejected, "read": edited["version"], "draft": edited["draft"] }));
     clock.set_by(jiff::SignedDuration::from_secs(70));
     ada::until_status(&app, due.as_str().unwrap(), "your_turn");
     let drafts = || posts.each_ref().map(|post| stored(&app, post)["draft"].take());

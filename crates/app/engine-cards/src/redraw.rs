@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 
 use contract::ApiError;
 use contract::looks::{CardsRedrawn, CardsToRedraw, ListCardsToRedraw, RedrawCards};
-use domain::document::client_decisions::{ClientDecisions, ClientState};
+use domain::document::client_decisions::ClientState;
 use domain::id::{MediaId, PersonaId, PostId};
 use domain::post::{Post, PostStatus};
 use engine_core::dispatch::{Call, handler};
 use engine_core::errors::storage;
+use engine_delivery::clients::Clients;
 
 use crate::planned::Reason;
 use crate::recipe::Recipe;
@@ -43,18 +44,14 @@ enum Standing {
     Draft,
     /// It would need its sign-off or approvals again.
     SignedOff,
-    /// It has begun to go out, or an edit would lift a rejection.
+    /// It has begun to go out, or a client rejected it.
     Untouchable,
 }
 
 async fn client_states(call: &Call, post: &Post) -> Result<Vec<ClientState>, ApiError> {
     let accounts = call.engine.accounts().await?;
-    let targets = post.draft.targets.iter().filter_map(|target| accounts.get(&target.account));
-    let clients = targets.flat_map(|account| ClientDecisions::clients(post, account)).chain(post.draft.persona);
-    let ids: Vec<_> = clients.map(|client| ClientDecisions::id_of(post.id, client)).collect();
-    let stored = call.engine.store.documents_by_id(&ids).await.map_err(storage)?;
-    let decisions = stored.iter().filter_map(|document| document.read::<ClientDecisions>());
-    Ok(decisions.map(|decisions| decisions.text.state(post).0).collect())
+    let clients = Clients::load(&call.engine, &accounts, vec![post]).await?;
+    Ok(clients.of(post).into_iter().map(|client| clients.standing(post, client).state).collect())
 }
 
 async fn standing(call: &Call, post: &Post) -> Result<Standing, ApiError> {

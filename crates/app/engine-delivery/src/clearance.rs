@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use contract::ApiError;
-use domain::clearance::Obstacles;
+use domain::clearance::{Obstacle, Obstacles};
 use domain::id::PostId;
+use domain::job::Job;
 use domain::post::Post;
 use domain::{Key, Record, Step, WorkingSet};
 use engine_core::engine::Engine;
@@ -30,6 +31,11 @@ pub async fn obstacles(engine: &Engine, posts: &[&Post]) -> Result<Obstacles, Ap
             Step::Need(keys) => load(engine, &mut set, keys).await?,
         }
     }
+}
+
+/// The gravest obstacle of one of the post's deliveries.
+pub(crate) async fn obstacle(engine: &Engine, post: &Post, job: &Job) -> Result<Option<Obstacle>, ApiError> {
+    Ok(obstacles(engine, &[post]).await?.of(post.id, job.account))
 }
 
 /// The posts' jobs are loaded already, so one that is asked for doesn't exist.

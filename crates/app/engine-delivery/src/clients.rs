@@ -24,7 +24,6 @@ use engine_core::lines::Accounts;
 
 use crate::clearance::obstacles;
 pub use copies::{add_rejections, pass_on};
-pub(crate) use rejected::take_back_copies;
 pub use rejected::{adopt_old_rejections, rejected_posts, too_late};
 
 /// Team servers enforce a client's approval from this version of mutations.

@@ -7,6 +7,7 @@
 //! Nothing here decides anything: rules live in `domain`, use cases in `engine`.
 
 pub mod bulk;
+pub mod clearance;
 mod dump;
 mod error;
 mod moving;

@@ -31,6 +31,7 @@ async fn lift_client_stop(call: &Call, command: LiftClientStop) -> Result<Saved,
         by: engine.person,
         at: engine.now(),
         reason: command.reason.clone(),
+        answer_removed: false,
     });
     // against an empty base, the merge adds them to those that are stored
     let added = ClientLifts::new(standing.client, lifts.collect());

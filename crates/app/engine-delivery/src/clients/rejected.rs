@@ -3,17 +3,16 @@
 use std::collections::BTreeSet;
 
 use contract::ApiError;
-use domain::document::client_rejections::{ClientRejections, Rejection, Source};
+use domain::document::client_rejections::{ClientRejections, Rejection};
 use domain::document::client_review::ClientReview;
 use domain::id::{PersonaId, PostId};
-use domain::job::{Job, JobState, plus};
+use domain::job::{Job, plus};
 use domain::post::{Post, PostStatus};
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use store::{Order, PostFilter};
 
-use super::{Clients, may_stop_any};
-use crate::clearance::obstacles;
+use super::Clients;
 
 /// Unpublished posts of one client that are searched for copies, earliest first.
 const SEARCHED_MAX: u32 = 1_000;
@@ -78,42 +77,15 @@ pub async fn adopt_old_rejections(engine: &Engine) {
 }
 
 async fn try_to_adopt(engine: &Engine) -> Result<(), ApiError> {
-    let reviews = engine.documents::<ClientReview>().await?;
-    if reviews.is_empty() {
-        return Ok(());
-    }
-    let stored = engine.documents::<ClientRejections>().await?;
-    let mut old = Vec::new();
-    for review in &reviews {
-        for (number, shown) in (1..).zip(&review.text.posts) {
-            let is_rejected = review.text.answer(number).is_some_and(|answer| !answer.approved);
-            let source = Source::Review { review: review.id, number };
-            if is_rejected && stored.iter().all(|stored| !stored.text.has(source)) {
-                old.push(shown.post);
-            }
+    for document in store::clearance::reviews_with_old_rejections(&engine.store).await.map_err(storage)? {
+        let Some(review) = document.read::<ClientReview>() else { continue };
+        let is_rejected = |number| review.text.answer(number).is_some_and(|answer| !answer.approved);
+        let rejected = (1..).zip(&review.text.posts).filter(|(number, _)| is_rejected(*number));
+        let ids: Vec<PostId> = rejected.map(|(_, shown)| shown.post).collect();
+        let posts = engine.store.posts(&ids).await.map_err(storage)?;
+        if posts.values().any(|post| post.status != PostStatus::Published || post.place.is_some()) {
+            engine.save_document(Some(review.id), &review.text, Some(&review.text)).await?;
         }
     }
-    let mut posts = engine.store.posts(&old).await.map_err(storage)?;
-    posts.retain(|_, post| post.status != PostStatus::Published || post.place.is_some());
-    for review in reviews.iter().filter(|review| review.text.posts.iter().any(|shown| posts.contains_key(&shown.post)))
-    {
-        engine.save_document(Some(review.id), &review.text, Some(&review.text)).await?;
-    }
-    Ok(())
-}
-
-/// Nobody goes on being asked to post a copy or a later occurrence of a rejected post.
-#[boxed::boxed]
-pub(crate) async fn take_back_copies(engine: &Engine) -> Result<(), ApiError> {
-    if !may_stop_any(engine).await? {
-        return Ok(());
-    }
-    let jobs = engine.store.jobs_in_state(JobState::Handed).await.map_err(storage)?;
-    let ids: Vec<PostId> = jobs.iter().map(|job| job.post).collect();
-    let posts = engine.store.posts(&ids).await.map_err(storage)?;
-    let found = obstacles(engine, &Vec::from_iter(posts.values())).await?;
-    let stopped = jobs.iter().filter(|job| found.of_client(job.post, job.account).is_some());
-    let stopped: BTreeSet<PostId> = stopped.map(|job| job.post).collect();
-    engine.recount_some(&Vec::from_iter(stopped)).await;
     Ok(())
 }

@@ -9,7 +9,7 @@ use contract::{ApiError, Origin, Tag};
 use domain::clearance::Obstacle as Stop;
 use domain::document::client_decisions::ClientState;
 use domain::id::{AccountId, PostId};
-use domain::job::plus;
+use domain::job::{JobState, plus};
 use domain::post::{Post, PostStatus};
 use engine_core::engine::{Engine, Shared};
 use engine_core::errors::storage;
@@ -21,7 +21,7 @@ use store::{Order, PostFilter};
 use super::BATCH;
 use super::overdue::Situation;
 use crate::clearance::obstacles;
-use crate::clients::{may_stop_any, take_back_copies};
+use crate::clients::may_stop_any;
 
 const CHECK_EVERY: Duration = Duration::from_secs(5);
 /// The first warning comes this long before the post's time. A missing approval is no problem until then.
@@ -43,15 +43,20 @@ pub struct BlockedPost {
 
 /// The blocked posts that Today lists, earliest first. An edited post is listed however far away its time is.
 pub async fn listed(engine: &Engine) -> Result<Vec<BlockedPost>, ApiError> {
-    find(engine, None, plus(engine.now(), LISTED_S)).await
+    let until = plus(engine.now(), LISTED_S);
+    find(engine, stopped_by_clients(engine, until).await?.waiting, None, until).await
 }
 
 #[boxed::boxed]
-async fn find(engine: &Engine, edits_until: Option<Timestamp>, until: Timestamp) -> Result<Vec<BlockedPost>, ApiError> {
+async fn find(
+    engine: &Engine,
+    mut candidates: Candidates,
+    edits_until: Option<Timestamp>,
+    until: Timestamp,
+) -> Result<Vec<BlockedPost>, ApiError> {
     let statuses = vec![PostStatus::InReview, PostStatus::ChangesRequested, PostStatus::Rejected];
     let filter = PostFilter { statuses, to: edits_until, ..PostFilter::default() };
     let page = engine.store.posts_page(&filter, Order::DueFirst, None, IN_REVIEW_MAX).await;
-    let mut candidates = stopped_by_clients(engine, until).await?;
     candidates.extend(stopped(engine, until).await?);
     for row in page.map_err(storage)?.rows {
         candidates.entry(row.id).or_default();
@@ -86,18 +91,29 @@ async fn find(engine: &Engine, edits_until: Option<Timestamp>, until: Timestamp)
 
 /// With a sentence, if one is more precise than the usual.
 type Obstacle = (BlockedBy, Option<String>);
+type Candidates = BTreeMap<PostId, Option<Obstacle>>;
 
-/// Posts with a delivery due by `until` that lacks a client's approval.
-async fn stopped_by_clients(engine: &Engine, until: Timestamp) -> Result<BTreeMap<PostId, Option<Obstacle>>, ApiError> {
+/// Posts with a delivery that lacks a client's approval.
+#[derive(Default)]
+struct ClientStops {
+    waiting: Candidates,
+    /// Somebody is being asked to post them, such as copies or later occurrences of a rejected post.
+    handed_over: BTreeSet<PostId>,
+}
+
+/// Covers the deliveries that are due by `until`.
+#[boxed::boxed]
+async fn stopped_by_clients(engine: &Engine, until: Timestamp) -> Result<ClientStops, ApiError> {
     if !may_stop_any(engine).await? {
-        return Ok(BTreeMap::new());
+        return Ok(ClientStops::default());
     }
     let mut jobs = engine.store.jobs_to_look_at(None, until, BATCH).await.map_err(storage)?;
     jobs.retain(|job| !job.begun());
-    if jobs.is_empty() {
-        return Ok(BTreeMap::new());
+    let mut handed = engine.store.jobs_in_state(JobState::Handed).await.map_err(storage)?;
+    let ids: Vec<PostId> = jobs.iter().chain(&handed).map(|job| job.post).collect();
+    if ids.is_empty() {
+        return Ok(ClientStops::default());
     }
-    let ids: Vec<PostId> = jobs.iter().map(|job| job.post).collect();
     let (posts, accounts) = (engine.store.posts(&ids).await.map_err(storage)?, engine.accounts().await?);
     let found = obstacles(engine, &Vec::from_iter(posts.values())).await?;
     let t = engine.texts().client_review;
@@ -111,11 +127,12 @@ async fn stopped_by_clients(engine: &Engine, until: Timestamp) -> Result<BTreeMa
         };
         Some((job.post, Some((BlockedBy::Approval, Some(sentence.to_owned())))))
     });
-    Ok(stopped.collect())
+    handed.retain(|job| found.of_client(job.post, job.account).is_some());
+    Ok(ClientStops { waiting: stopped.collect(), handed_over: handed.iter().map(|job| job.post).collect() })
 }
 
 /// Posts with a delivery due by `until` that its account, the vault or a pause keeps back.
-async fn stopped(engine: &Engine, until: Timestamp) -> Result<BTreeMap<PostId, Option<Obstacle>>, ApiError> {
+async fn stopped(engine: &Engine, until: Timestamp) -> Result<Candidates, ApiError> {
     let situation = Situation::read(engine).await?;
     let mut causes = BTreeMap::new();
     for (&id, account) in &situation.accounts {
@@ -162,7 +179,7 @@ pub async fn watch(engine: Shared) {
     let mut warned = Warned::new();
     loop {
         engine.ports.clock.sleep(CHECK_EVERY).await;
-        if let Err(error) = take_back_copies(&engine).await.and(warn(&engine, &mut warned).await) {
+        if let Err(error) = warn(&engine, &mut warned).await {
             tracing::warn!(error.code = ?error.code, "blocked posts could not be checked");
         }
     }
@@ -171,7 +188,12 @@ pub async fn watch(engine: Shared) {
 async fn warn(engine: &Engine, warned: &mut Warned) -> Result<(), ApiError> {
     let now = engine.now();
     let soon = plus(now, SOON_S);
-    let blocked = find(engine, Some(soon), soon).await?;
+    let stops = stopped_by_clients(engine, soon).await?;
+    if !stops.handed_over.is_empty() {
+        // this takes them back, so the next round warns of them
+        engine.recount_some(&Vec::from_iter(stops.handed_over)).await;
+    }
+    let blocked = find(engine, stops.waiting, Some(soon), soon).await?;
     let key = |one: &BlockedPost| (one.post.id, one.due_at, if one.due_at <= now { Stage::Due } else { Stage::Soon });
     let current: Warned = blocked.iter().map(key).collect();
     warned.retain(|warning| current.contains(warning));

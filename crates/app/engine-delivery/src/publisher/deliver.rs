@@ -20,6 +20,7 @@ use tokio::sync::Notify;
 use super::kind::{self, NotPrepared};
 use super::ticket::Timer;
 use super::{Lane, account, ask, files, look_up, notices, step, step_noting, team, temporary, unconfirmed, until};
+use crate::clearance;
 
 /// The longest that a wait for the minute sleeps at once. Timers stand still while the machine sleeps, and the clock may be
 /// set: looking again is what keeps the minute.
@@ -73,8 +74,7 @@ async fn make_ready(engine: &Shared, job: Box<Job>) -> Option<Box<Ready>> {
     fail_point!("publisher-claimed");
     let (post, account) = load(engine, &job).await?;
     // not even an image leaves this computer of what nobody signed off; what may be out already is made ready
-    if !was_out(&job) && !is_signed(&post, &job) {
-        wait_for_sign_off(engine, &job).await;
+    if !was_out(&job) && !is_cleared(engine, &post, &job).await {
         return None;
     }
     let credential = session(engine, &job, &account).await?;
@@ -250,9 +250,24 @@ async fn wait_for_account(engine: &Engine, job: &Job, reason: Reason, detail: St
     }
 }
 
-/// What stands there is what the delivery was made for, and somebody has read it. The ticket looks once more.
-pub(super) fn is_signed(post: &Post, job: &Job) -> bool {
-    post.merge.is_none() && post.is_signed() && post.current_hash() == Some(job.hash)
+/// Gives the job back if it lacks a sign-off or an approval. The ticket asks once more.
+#[boxed::boxed]
+async fn is_cleared(engine: &Engine, post: &Post, job: &Job) -> bool {
+    match clearance::obstacle(engine, post, job).await {
+        Ok(None) => return true,
+        Ok(Some(obstacle)) if obstacle.needs_approval() => wait_for_approval(engine, job).await,
+        Ok(Some(obstacle)) if obstacle.needs_sign_off() => wait_for_sign_off(engine, job).await,
+        // a hold takes the job back by itself
+        Ok(Some(_)) => {}
+        Err(error) => retry_later(engine, job, Reason::NeverSent { detail: error.message }, String::new()).await,
+    }
+    false
+}
+
+async fn wait_for_approval(engine: &Engine, job: &Job) {
+    // the post's status may be older than the list of its approvers
+    engine.recount_some(&[job.post]).await;
+    release(engine, job, WAIT_FOR_ACCOUNT_S, Reason::NotApproved, String::new()).await;
 }
 
 /// Waits for a new sign-off. When it is due it is looked at in any case: by then the change may have been taken back.
@@ -462,9 +477,7 @@ async fn begin_send(engine: &Engine, job: &Job, account: &Account, timer: &mut T
             None
         }
         Ok(Err(Reject::NotApproved)) => {
-            // its word may be older than who has to agree
-            engine.recount_some(&[job.post]).await;
-            release(engine, job, WAIT_FOR_ACCOUNT_S, Reason::NotApproved, String::new()).await;
+            wait_for_approval(engine, job).await;
             None
         }
         Ok(Err(Reject::AccountUnavailable { .. })) => {

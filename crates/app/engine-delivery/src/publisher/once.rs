@@ -72,11 +72,8 @@ async fn publish_here(engine: &Shared, post: PostId) -> Result<(), ApiError> {
 async fn can_go_out(engine: &Shared, post: PostId) -> Result<bool, ApiError> {
     let stored = engine.post(post).await?;
     let is_running = matches!(engine.publishing(), Publishing::Running | Publishing::Elsewhere);
-    let mut is_any_free = false;
-    for job in due_here(engine, post).await? {
-        is_any_free |= !crate::clients::stops(engine, &job).await;
-    }
-    Ok(is_running && !stored.status.is_in_review() && is_any_free)
+    let found = crate::clearance::obstacles(engine, &[&stored]).await?;
+    Ok(is_running && due_here(engine, post).await?.iter().any(|job| found.of(post, job.account).is_none()))
 }
 
 /// Narrows the open jobs to the post's own. Lost answers on its accounts stay: they are looked up before anything else is sent there.

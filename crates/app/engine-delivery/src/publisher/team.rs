@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use contract::ApiError;
 use contract::teams::Sync;
 use domain::Mutation;
+use domain::clearance::Obstacle;
 use domain::id::AccountId;
 use domain::job::{Job, JobState, Outcome, Reason, plus};
 use domain::team::Right;
@@ -18,6 +19,8 @@ use jiff::Timestamp;
 use super::deliver::{release, retry_later};
 use super::ticket::{LIFE, Timer};
 use super::{step, step_noting};
+use crate::clearance::obstacles;
+use crate::clients::may_stop_any;
 
 /// Deliveries of one person's posts that are looked at in one tick, beside those of this computer's own accounts.
 const SIGNED: u64 = 2_000;
@@ -75,19 +78,19 @@ async fn miss_if_nobody_did(engine: &Engine, job: &Job, now: Timestamp) -> Optio
 /// Those who have to agree to it have not, as far as is known here: it is not made ready, and nothing of it is uploaded. Whether
 /// it may go out is asked again by its ticket. A word that says otherwise is counted anew.
 pub(super) async fn waits_for_approval(engine: &Engine, job: &Job) -> bool {
-    if crate::clients::stops(engine, job).await {
-        return true;
-    }
-    if engine.organisation_id().is_none() {
+    if engine.organisation_id().is_none() && matches!(may_stop_any(engine).await, Ok(false)) {
         return false;
     }
     let Ok(post) = engine.post(job.post).await else { return false };
-    if !post.is_signed() {
-        return false;
+    let Ok(found) = obstacles(engine, &[&post]).await else { return true };
+    if found.of_client(post.id, job.account).is_some() {
+        return true;
     }
-    let Ok(Some(board)) = engine.board_for(&post.draft.images()).await else { return false };
-    let Ok(accounts) = engine.accounts().await else { return false };
-    let waits = !board.lets_go(&post, &accounts);
+    let waits = match found.of(post.id, job.account) {
+        Some(Obstacle::Team(_)) => true,
+        Some(_) => return false,
+        None => false,
+    };
     if waits != post.status.is_in_review() {
         engine.recount_some(&[post.id]).await;
     }

@@ -29,13 +29,11 @@ async fn import_review(call: &Call, command: RecordReview) -> Result<RecordedRev
     let Message { reviews, mut other_words } = message(engine, &command).await?;
     let mut changes = Vec::new();
     for (stored, answers) in reviews {
-        let rejected = standings::rejected(engine, &stored).await?;
-        let numbers = stored.text.answers.iter().map(|answer| answer.number);
-        let settled = numbers.filter(|number| !rejected.contains_key(number)).collect();
+        let approved = answers.iter().filter(|answer| answer.approved).map(|answer| answer.number).collect();
+        let settled = settled(engine, &stored, &approved).await?;
         let mut review = stored.text.clone();
         pasted::add_answers(&mut review, &answers, settled);
         other_words.extend(pasted::unrecorded_comments(&review, &answers));
-        let approved = answers.iter().filter(|answer| answer.approved).map(|answer| answer.number).collect();
         changes.push(Change { stored, review, approved, unconfirmed: Vec::new() });
     }
     let mut undo_steps = Vec::new();
@@ -53,6 +51,19 @@ async fn import_review(call: &Call, command: RecordReview) -> Result<RecordedRev
     recorded.undo = undo_steps.first().copied();
     recorded.undo_steps = undo_steps;
     Ok(recorded)
+}
+
+/// Those of the numbers whose recorded request for changes no longer stops the post.
+async fn settled(
+    engine: &Engine,
+    review: &Typed<ClientReview>,
+    numbers: &BTreeSet<u32>,
+) -> Result<BTreeSet<u32>, ApiError> {
+    let mut requested = numbers.clone();
+    requested.retain(|number| review.text.answer(*number).is_some_and(|answer| !answer.approved));
+    let rejected = standings::rejected(engine, review, &requested).await?;
+    requested.retain(|number| !rejected.contains_key(number));
+    Ok(requested)
 }
 
 /// The reviews that the command is about, with the pasted answers.
@@ -148,8 +159,7 @@ async fn result(engine: &Engine, changes: &[Change]) -> Result<RecordedReview, A
         let sent = lists::sent(engine, std::slice::from_ref(&change.stored)).await?.pop().ok_or(Reject::NotFound)?;
         unconfirmed.extend(change.only_unconfirmed(sent.clone()));
         reviews.push(sent);
-        let rejected = standings::rejected(engine, &change.stored).await?.into_iter();
-        still_rejected.extend(rejected.filter(|(number, _)| change.approved.contains(number)).map(|(_, post)| post));
+        still_rejected.extend(standings::rejected(engine, &change.stored, &change.approved).await?.into_values());
     }
     let mut recorded = RecordedReview::from(reviews.pop().ok_or(Reject::NotFound)?);
     recorded.other_reviews = reviews;

@@ -67,19 +67,25 @@ pub(super) async fn client_post(
     })
 }
 
-/// The review's posts that a request for changes stops, by their numbers.
+/// Those of the review's posts with these numbers that a request for changes stops.
 pub(super) async fn rejected(
     engine: &Engine,
     review: &Typed<ClientReview>,
+    numbers: &BTreeSet<u32>,
 ) -> Result<BTreeMap<u32, ClientPost>, ApiError> {
+    if numbers.is_empty() {
+        return Ok(BTreeMap::new());
+    }
     let client = review.text.persona.ok_or(domain::Reject::NotFound)?;
-    let ids: Vec<_> = review.text.posts.iter().map(|shown| shown.post).collect();
+    let wanted: Vec<(u32, &ShownPost)> =
+        (1..).zip(&review.text.posts).filter(|(number, _)| numbers.contains(number)).collect();
+    let ids: Vec<_> = wanted.iter().map(|(_, shown)| shown.post).collect();
     let posts = engine.store.posts(&ids).await.map_err(storage)?;
     let accounts = engine.accounts().await?;
     let clients = Clients::load(engine, &accounts, posts.values().collect()).await?;
     let mut rejected = BTreeMap::new();
-    for (number, id) in (1..).zip(&ids) {
-        let Some(post) = posts.get(id) else { continue };
+    for (number, shown) in wanted {
+        let Some(post) = posts.get(&shown.post) else { continue };
         let standing = clients.standing(post, client);
         if !standing.rejections.is_empty() {
             rejected.insert(number, client_post(engine, std::slice::from_ref(review), post, &standing).await?);
@@ -153,9 +159,10 @@ async fn unpublished(call: &Call, reviews: &[Typed<ClientReview>], wanted: &[Pos
         let Some(standing) = gravest else { continue };
         let mut one = ClientStanding::from(client_post(engine, reviews, post, &standing).await?);
         one.client_deleted = !personas.iter().any(|persona| persona.id == standing.client && !persona.deleted);
-        if let Some(lift) = standing.lift.filter(|_| standing.state == ClientState::Lifted) {
+        if let Some(lift) = standing.shown_lift() {
             one.lifted_by = engine.name_of(lift.by).await?;
-            one.lift_reason = lift.reason;
+            let reason = if lift.answer_removed { engine.texts().client_review.answer_removed() } else { &lift.reason };
+            reason.clone_into(&mut one.lift_reason);
         }
         listed.insert(post.id, one);
     }

@@ -72,7 +72,7 @@ impl Store {
     }
 
     /// [`record::select`] on a read-only connection.
-    async fn select<T: DeserializeOwned>(
+    pub(crate) async fn select<T: DeserializeOwned>(
         &self,
         table: &'static str,
         clauses: &str,

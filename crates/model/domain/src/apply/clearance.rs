@@ -1,14 +1,15 @@
 //! The one function that says whether a delivery may go: sign-off, chains and their guests, clients and holds.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::approvals::{self, approval};
 use super::clients::Clients;
 use super::delivery::is_signed;
 use super::{Context, Decided, Halt, Step, View};
+use crate::approval::Approval;
 use crate::clearance::{Found, Obstacle, Obstacles};
 use crate::id::{AccountId, JobId};
-use crate::job::Job;
+use crate::job::{Job, JobState};
 use crate::post::Post;
 use crate::record::{Key, WorkingSet};
 
@@ -22,13 +23,17 @@ pub fn obstacles(context: &Context, set: &WorkingSet, posts: &[&Post]) -> Step<O
     }
     for post in posts {
         let mut of_post = BTreeMap::new();
-        for account in post.draft.targets.iter().map(|target| target.account) {
+        for account in accounts(post) {
             let job = view.job(JobId::of(post.id, account)).ok();
-            if job.is_some_and(Job::is_out) {
+            let is_target = post.draft.targets.iter().any(|target| target.account == account);
+            let is_pending = job.is_some_and(|job| job.state.is_open() || job.state == JobState::Handed);
+            if job.is_some_and(Job::is_out) || !(is_target || is_pending) {
                 continue;
             }
             match find(view, &mut clients, post, account, job) {
-                Ok(found) => of_post.extend(found.map(|found| (account, found))),
+                Ok(found) => {
+                    of_post.extend(found.or_else(|| unseen_chain(view, post, job)).map(|found| (account, found)))
+                }
                 Err(Halt::Need(keys)) => return Step::Need(keys),
                 // a record that it depends on is gone
                 Err(Halt::Reject(_)) => {
@@ -41,11 +46,22 @@ pub fn obstacles(context: &Context, set: &WorkingSet, posts: &[&Post]) -> Step<O
     Step::Done(found)
 }
 
+/// An account that was taken off a scheduled post keeps its delivery until the next sign-off.
+fn accounts(post: &Post) -> BTreeSet<AccountId> {
+    post.draft.targets.iter().map(|target| target.account).chain(post.deliveries.iter().copied()).collect()
+}
+
+/// A limited member's computer may lack the account that a chain covers. Then only the status from the server says that it waits.
+fn unseen_chain(view: View<'_>, post: &Post, job: Option<&Job>) -> Option<Found> {
+    let lacks_account = post.draft.targets.iter().any(|target| view.get(Key::Account(target.account)) == Some(None));
+    let waits = lacks_account && post.status.is_in_review() && !job.is_some_and(Job::begun);
+    waits.then_some(Found { gravest: Obstacle::Team(Approval::Waiting), of_client: None })
+}
+
 /// Asks for the records of all posts at once, because each request starts the work again.
 fn load(view: View<'_>, posts: &[&Post]) -> Decided<()> {
     view.need(posts.iter().flat_map(|post| {
-        let accounts = post.draft.targets.iter().map(|target| target.account);
-        accounts.flat_map(|account| [Key::Account(account), Key::Job(JobId::of(post.id, account))])
+        accounts(post).into_iter().flat_map(|account| [Key::Account(account), Key::Job(JobId::of(post.id, account))])
     }))?;
     super::clients::load(view, posts)?;
     approvals::load(view, posts.iter().copied())

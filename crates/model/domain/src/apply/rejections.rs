@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 
 use super::clients::{self, Clients, clients_of, read, take_back, written};
 use super::posts::{job_ids, jobs_of};
-use super::{Decided, View};
+use super::{Context, Decided, View};
 use crate::approval::Verdict;
 use crate::document::client_decisions::{ClientDecisions, Entry};
 use crate::document::client_guests::ClientGuests;
 use crate::document::client_lifts::{ClientLifts, Lift};
-use crate::document::client_rejections::{Approval, ClientRejections, Rejection, Source, Version};
+use crate::document::client_rejections::{Approval, ClientRejections, Rejection, Source, Version, searched_texts};
 use crate::document::client_review::{Answer, ClientReview, ShownPost};
 use crate::document::{Document, Type};
 use crate::hash::ContentHash;
@@ -91,16 +91,19 @@ fn are_guests(view: View<'_>, writes: &[Record], document: &Document) -> Decided
     Ok(())
 }
 
-/// What a written review adds to its client's rejections. `old` is the review as it was stored.
+/// What a written review adds to its client's rejections and lifts. `old` is the review as it was stored.
 pub(super) fn answered(view: View<'_>, document: &Document, old: &ClientReview, review: &ClientReview) -> Decided {
     let Some(persona) = review.persona.filter(|_| view.is_after_0_5()) else { return Ok(Vec::new()) };
     let is_answered = |(number, _): &(u32, &ShownPost)| old.answer(*number).or(review.answer(*number)).is_some();
     let shown: Vec<(u32, &ShownPost)> = (1..).zip(&review.posts).filter(is_answered).collect();
     let id = ClientRejections::id_of(persona);
-    view.need(shown.iter().map(|(_, shown)| Key::Post(shown.post)).chain([Key::Document(id)]))?;
+    let lifts_id = ClientLifts::id_of(persona);
+    view.need(shown.iter().map(|(_, shown)| Key::Post(shown.post)).chain([id, lifts_id].map(Key::Document)))?;
     view.need(shown.iter().filter_map(|(_, shown)| view.post(shown.post).ok()).flat_map(job_ids).map(Key::Job))?;
     let stored = ClientRejections { persona: Some(persona), ..read(view, &[], id)? };
     let mut changed = stored.clone();
+    let stored_lifts = read::<ClientLifts>(view, &[], lifts_id)?.lifts;
+    let mut lifts = stored_lifts.clone();
     for (number, shown) in shown {
         let Ok(post) = view.post(shown.post) else { continue };
         let source = Source::Review { review: document.id, number };
@@ -111,7 +114,7 @@ pub(super) fn answered(view: View<'_>, document: &Document, old: &ClientReview, 
         let before = old.answer(number);
         let after = review.answer(number);
         if let Some((entry, answer)) = entry.zip(before).filter(|_| !changed.has(source)) {
-            changed.rejections.extend(adopted(&current, entry, answer));
+            changed.rejections.extend(adopted(&current, entry, answer).map(|one| one.with_wording_of(&post.draft)));
         }
         // an unchanged approval may be one that version 0.5 recorded
         if before == after && !document.deleted && after.is_some_and(|answer| !answer.approved) {
@@ -125,25 +128,37 @@ pub(super) fn answered(view: View<'_>, document: &Document, old: &ClientReview, 
             continue;
         }
         if let Some(before) = before.filter(|before| !before.approved) {
-            take_back_mistake(&mut changed, source, before, after);
+            for rejection in
+                changed.rejections.iter().filter(|one| one.source == source && is_removed(one, before, after))
+            {
+                lift_removed(&mut lifts, rejection, view.context());
+            }
         }
         match after {
             Some(answer) if answer.approved => {
-                approve(&mut changed, Approval { of: version, source, sent_at: document.created_at });
+                approve(&mut changed, post, Approval { of: version, source, sent_at: document.created_at });
             }
             Some(answer) => {
                 let rejection = Rejection {
                     reported_by: Some(view.context().actor),
                     comment: answer.comment.clone(),
                     late: has_begun(view, post)?,
-                    ..Rejection::new(version, source, document.created_at, answer.at)
+                    ..Rejection::new(version, source, document.created_at, answer.at).with_wording_of(&post.draft)
                 };
+                lifts.retain(|lift| !lift.answer_removed || lift.rejection != rejection.id);
                 reject(&mut changed, rejection);
             }
             None => {}
         }
     }
-    if changed == stored { Ok(Vec::new()) } else { Ok(vec![written(view, id, &changed)?]) }
+    let mut writes = Vec::new();
+    if changed != stored {
+        writes.push(written(view, id, &changed)?);
+    }
+    if lifts != stored_lifts {
+        writes.push(written(view, lifts_id, &ClientLifts::new(persona, lifts))?);
+    }
+    Ok(writes)
 }
 
 /// A request for changes that version 0.5 recorded.
@@ -152,14 +167,23 @@ fn adopted(current: &Version, entry: &Entry, answer: &Answer) -> Option<Rejectio
     (!answer.approved).then(|| Rejection { comment, ..Rejection::of_entry(current, entry) })
 }
 
-/// Removing an answer, or going back to an earlier one by an undo, says that the client never gave it.
-fn take_back_mistake(all: &mut ClientRejections, source: Source, before: &Answer, after: Option<&Answer>) {
-    let kept_until = match after {
-        Some(after) if after.at >= before.at => return,
-        Some(after) => Some(after.at),
-        None => None,
-    };
-    all.rejections.retain(|one| one.source != source || kept_until.is_some_and(|until| one.at <= until));
+/// Whether the rejection's answer was removed, or an undo went back to an earlier one.
+fn is_removed(rejection: &Rejection, before: &Answer, after: Option<&Answer>) -> bool {
+    after.is_none_or(|after| after.at < before.at && after.at < rejection.at)
+}
+
+/// The rejection stays on record, with who removed its answer.
+fn lift_removed(lifts: &mut Vec<Lift>, rejection: &Rejection, context: &Context) {
+    if !lifts.iter().any(|lift| lift.answer_removed && lift.rejection == rejection.id) {
+        lifts.push(Lift {
+            rejection: rejection.id,
+            of: rejection.of.clone(),
+            by: context.actor,
+            at: context.now,
+            reason: String::new(),
+            answer_removed: true,
+        });
+    }
 }
 
 fn reject(all: &mut ClientRejections, rejection: Rejection) {
@@ -173,15 +197,18 @@ fn reject(all: &mut ClientRejections, rejection: Rejection) {
 }
 
 /// Kept only if it ends a rejection, so that later occurrences and edits can refer to it.
-fn approve(all: &mut ClientRejections, approval: Approval) {
+fn approve(all: &mut ClientRejections, post: &Post, approval: Approval) {
     let series = |version: &Version| version.place.as_ref().map(|place| place.series);
-    let is_related = |rejected: &Version| {
+    let texts = searched_texts(&post.draft);
+    let is_related = |rejection: &Rejection| {
+        let rejected = &rejection.of;
         rejected.post == approval.of.post
+            || rejection.is_repeated_in(&texts)
             || rejected.shares_words(&approval.of)
             || (series(rejected).is_some() && series(rejected) == series(&approval.of))
     };
     let is_known = all.approvals.iter().any(|known| known.source.review().is_some() && known.source == approval.source);
-    if !is_known && all.rejections.iter().any(|rejection| is_related(&rejection.of) && approval.ends(rejection)) {
+    if !is_known && all.rejections.iter().any(|rejection| is_related(rejection) && approval.ends(rejection)) {
         all.approvals.push(approval);
     }
 }
@@ -214,9 +241,12 @@ fn guest_decided(view: View<'_>, post: &Post, verdict: Verdict) -> Decided {
     let now = view.context().now;
     let late = has_begun(view, post)?;
     as_guest(view, post, |all, source| match verdict {
-        Verdict::Approve => approve(all, Approval { of: Version::of(post), source, sent_at: now }),
+        Verdict::Approve => approve(all, post, Approval { of: Version::of(post), source, sent_at: now }),
         Verdict::RequestChanges | Verdict::Reject => {
-            reject(all, Rejection { late, ..Rejection::new(Version::of(post), source, now, now) });
+            reject(
+                all,
+                Rejection { late, ..Rejection::new(Version::of(post), source, now, now).with_wording_of(&post.draft) },
+            );
         }
         Verdict::Hold | Verdict::Override => {}
     })

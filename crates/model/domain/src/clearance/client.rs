@@ -8,12 +8,13 @@ use crate::document::client_decisions::{ClientDecisions, ClientState, Entry};
 use crate::document::client_guests::ClientGuests;
 use crate::document::client_lifts::{ClientLifts, Lift};
 use crate::document::client_policy::ClientPolicy;
-use crate::document::client_rejections::{Approval, ClientRejections, Rejection, Source, Version};
+use crate::document::client_rejections::{Approval, ClientRejections, Rejection, Source, Version, searched_texts};
 use crate::document::{Body, Document};
 use crate::hash::ContentHash;
 use crate::id::{DocumentId, PersonId, PersonaId};
 use crate::people::Persona;
 use crate::post::Post;
+use crate::text::wording::Searched;
 
 /// What is stored about one client, apart from the answers to single posts.
 #[derive(Debug, Clone)]
@@ -39,6 +40,13 @@ pub struct Standing {
     pub lift: Option<Lift>,
     /// The guest whose approval counts as the client's.
     pub guest: Option<PersonId>,
+}
+
+impl Standing {
+    /// The lift that is worth showing: the client has neither approved nor rejected the post since.
+    pub fn shown_lift(&self) -> Option<&Lift> {
+        self.lift.as_ref().filter(|_| matches!(self.state, ClientState::Lifted | ClientState::Waiting))
+    }
 }
 
 impl Client {
@@ -118,7 +126,8 @@ impl Client {
                 sent_at: entry.sent_at,
             })
             .collect();
-        let subject = Subject { post, current: &current };
+        let texts = searched_texts(&post.draft);
+        let subject = Subject { post, current: &current, texts: &texts };
         let mut standing: Vec<Rejection> = Vec::new();
         let mut lifted: Option<&Lift> = None;
         for rejection in of_0_5.iter().chain(&self.rejections.rejections).filter(|one| subject.is_covered_by(one)) {
@@ -145,6 +154,7 @@ fn body<B: Body>(document: Option<&Document>) -> B {
 struct Subject<'a> {
     post: &'a Post,
     current: &'a Version,
+    texts: &'a [Searched],
 }
 
 impl Subject<'_> {
@@ -152,11 +162,16 @@ impl Subject<'_> {
         if planted!(RejectionLapses) {
             return rejection.of.is_same(self.current);
         }
+        self.is_same_post_or_words(rejection) || rejection.is_repeated_in(self.texts)
+    }
+
+    fn is_same_post_or_words(self, rejection: &Rejection) -> bool {
         rejection.of.leads_to(self.post) || rejection.of.shares_words(self.current)
     }
 
     fn is_freed_by_lift(self, rejection: &Rejection, lift: &Lift) -> bool {
-        lift.rejection == rejection.id && (lift.of.is_same(self.current) || self.continues(rejection, &lift.of))
+        lift.rejection == rejection.id
+            && (lift.answer_removed || lift.of.is_same(self.current) || self.continues(rejection, &lift.of))
     }
 
     fn is_freed_by_approval(self, rejection: &Rejection, approval: &Approval) -> bool {
@@ -170,6 +185,10 @@ impl Subject<'_> {
 
     /// Whether the post came from a version that was let go, without going back to rejected words that this one had dropped.
     fn continues(self, rejection: &Rejection, freed: &Version) -> bool {
+        // a corrected version is a near copy of the rejected one, and so are its own copies
+        if freed.shares_words(self.current) && !self.is_same_post_or_words(rejection) {
+            return true;
+        }
         freed.leads_to(self.post) && (!rejection.of.shares_words(self.current) || rejection.of.shares_words(freed))
     }
 }

@@ -36,6 +36,16 @@ impl Obstacle {
         matches!(self, Self::ClientRejected { .. } | Self::ClientAwaited { .. })
     }
 
+    /// The team or a client hasn't agreed.
+    pub const fn needs_approval(self) -> bool {
+        self.is_clients() || matches!(self, Self::Team(_))
+    }
+
+    /// No sign-off covers the post as it is now.
+    pub const fn needs_sign_off(self) -> bool {
+        matches!(self, Self::Deleted | Self::NotSignedOff | Self::MergeUnread | Self::ChangedAfterSignOff)
+    }
+
     /// Its name for scripts and agents. `None` for a draft or a deleted post, which nobody expects to go out.
     pub const fn wire(self) -> Option<&'static str> {
         match self {

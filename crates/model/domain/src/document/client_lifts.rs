@@ -28,6 +28,9 @@ pub struct Lift {
     pub at: Timestamp,
     /// May be empty.
     pub reason: String,
+    /// The person removed the recorded answer, or undid recording it. That frees every copy too, until it is recorded again.
+    #[serde(default)]
+    pub answer_removed: bool,
 }
 
 impl Lift {

@@ -16,6 +16,7 @@ use crate::scope::Scope;
 use crate::series::Place;
 use crate::team::Right;
 use crate::text::compare::Comparable;
+use crate::text::wording::{Searched, Wording, without_closing_tags};
 
 /// The rules write it as answers are recorded. A command can only add rejections, for posts that it copies.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -36,7 +37,8 @@ pub struct Version {
     pub place: Option<Place>,
     /// As in [`ShownPost`]. `None` for a post without accounts.
     pub hash: Option<ContentHash>,
-    /// A hash of each of its texts, without links, case, spaces or punctuation. Empty if the texts are no longer known.
+    /// Hashes of its texts, with and without closing hashtags. Links, case, spaces and punctuation don't count. Empty if the texts
+    /// are no longer known.
     pub words: BTreeSet<ContentHash>,
 }
 
@@ -71,6 +73,9 @@ pub struct Rejection {
     pub comment: String,
     /// The post had already gone out to an account when this was recorded.
     pub late: bool,
+    /// What its near copies are recognised by. Empty if the texts are short or no longer known.
+    #[serde(default)]
+    pub(crate) wordings: BTreeSet<Wording>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -88,12 +93,7 @@ impl Version {
     }
 
     fn of_draft(post: PostId, draft: &Draft) -> Self {
-        let mut contents: Vec<&Content> = draft.targets.iter().filter_map(|to| draft.content_for(to.account)).collect();
-        if contents.is_empty() {
-            contents.push(&draft.base);
-        }
-        contents.dedup();
-        let words = contents.into_iter().filter_map(fingerprint).collect();
+        let words = contents(draft).into_iter().flat_map(fingerprints).collect();
         Self { post, place: None, hash: ShownPost::hash_of(draft), words }
     }
 
@@ -123,13 +123,29 @@ impl Version {
     }
 }
 
-/// A post without words is recognised by its pictures.
-fn fingerprint(content: &Content) -> Option<ContentHash> {
-    let mut bytes = Comparable::of(&content.words()).letters().into_bytes();
-    if bytes.is_empty() {
-        bytes.extend(content.pictures().flat_map(|picture| *picture.bytes()));
+fn contents(draft: &Draft) -> Vec<&Content> {
+    let mut contents: Vec<&Content> = draft.targets.iter().filter_map(|to| draft.content_for(to.account)).collect();
+    if contents.is_empty() {
+        contents.push(&draft.base);
     }
-    (!bytes.is_empty()).then(|| ContentHash::of_request(&bytes))
+    contents.dedup();
+    contents
+}
+
+/// A post with no words but hashtags is recognised by its pictures, if it has any.
+fn fingerprints(content: &Content) -> Vec<ContentHash> {
+    let text = content.words();
+    let letters = |text: &str| Comparable::of(text).letters().into_bytes();
+    let untagged = letters(&without_closing_tags(&text));
+    let pictures: Vec<u8> = content.pictures().flat_map(|picture| *picture.bytes()).collect();
+    let marks =
+        if untagged.is_empty() && !pictures.is_empty() { vec![pictures] } else { vec![untagged, letters(&text)] };
+    marks.iter().filter(|bytes| !bytes.is_empty()).map(|bytes| ContentHash::of_request(bytes)).collect()
+}
+
+/// A draft's texts, for [`Rejection::is_repeated_in`].
+pub(crate) fn searched_texts(draft: &Draft) -> Vec<Searched> {
+    contents(draft).into_iter().map(|content| Searched::of(&content.words())).collect()
 }
 
 impl Source {
@@ -153,7 +169,29 @@ impl Rejection {
             Source::Carried => uuid::Uuid::nil(),
         };
         let id = DocumentId::of(&format!("client_rejection/{origin}/{}", at.as_nanosecond()), of.post.uuid());
-        Self { id, of, source, sent_at, at, reported_by: None, comment: String::new(), late: false }
+        Self {
+            id,
+            of,
+            source,
+            sent_at,
+            at,
+            reported_by: None,
+            comment: String::new(),
+            late: false,
+            wordings: BTreeSet::new(),
+        }
+    }
+
+    /// Adds the draft's wording, if it still is the version that was rejected.
+    pub(crate) fn with_wording_of(mut self, draft: &Draft) -> Self {
+        if self.of.hash == ShownPost::hash_of(draft) {
+            self.wordings = contents(draft).into_iter().filter_map(|content| Wording::of(&content.words())).collect();
+        }
+        self
+    }
+
+    pub(crate) fn is_repeated_in(&self, texts: &[Searched]) -> bool {
+        self.wordings.iter().any(|wording| texts.iter().any(|text| wording.is_in(text)))
     }
 
     /// A request for changes as version 0.5 stored it, which has no time of its own.
@@ -170,7 +208,7 @@ impl Rejection {
 
     /// For a post that arrives from another workspace, where its client rejected it at `at`.
     pub fn carried(post: PostId, draft: &Draft, at: Timestamp, comment: String) -> Self {
-        Self { comment, ..Self::new(Version::of_draft(post, draft), Source::Carried, at, at) }
+        Self { comment, ..Self::new(Version::of_draft(post, draft), Source::Carried, at, at).with_wording_of(draft) }
     }
 }
 

@@ -70,8 +70,15 @@ pub struct Comparable {
     terms: Vec<String>,
 }
 
-impl Comparable {
-    pub fn of(text: &str) -> Self {
+/// A normalised text, apart from its links and the servers of its mentions.
+pub(super) struct Prose {
+    pub text: String,
+    links: Vec<String>,
+    servers: Vec<String>,
+}
+
+impl Prose {
+    pub(super) fn of(text: &str) -> Self {
         let text = unescape(text);
         let visible = text.chars().filter(|c| !is_invisible(*c));
         let text: String = ComposingNormalizerBorrowed::new_nfkc().normalize_iter(visible).collect();
@@ -83,6 +90,13 @@ impl Comparable {
             from = link.range.end;
         }
         prose.push_str(text.get(from..).unwrap_or_default());
+        Self { text: prose, links, servers }
+    }
+}
+
+impl Comparable {
+    pub fn of(text: &str) -> Self {
+        let Prose { text: prose, links, servers } = Prose::of(text);
         let lower = prose.to_lowercase();
         let mut terms = terms(&lower);
         terms.extend(links.iter().cloned());

@@ -29,6 +29,7 @@ mod tld;
 mod twitter_text;
 mod unicode;
 pub mod waiver;
+pub(crate) mod wording;
 pub mod x;
 
 pub use check::{ImageFacts, Measure, PartText, Violation, check, measure, measure_alt, together};

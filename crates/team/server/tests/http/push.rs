@@ -27,7 +27,7 @@ pub struct Bakery {
     pub org: String,
     pub account: String,
     service: String,
-    status: Arc<AtomicU16>,
+    pub status: Arc<AtomicU16>,
     received: Arc<Mutex<Vec<(HeaderMap, Bytes)>>>,
 }
 
@@ -96,13 +96,14 @@ impl Bakery {
     }
 
     /// Lets a post fall due while the service is throttling, and waits until the retry is planned.
-    async fn throttled(&self) {
+    pub async fn throttled(&self) -> String {
         self.status.store(429, Ordering::SeqCst);
-        self.schedule().await;
+        let post = self.schedule().await;
         self.stage.clock.advance(2 * MINUTE);
         let retry_at = self.stage.app.clock.millis() + 120_000;
         let sql = "SELECT coalesce(max(next_at), 0) FROM push_message";
         until("a planned retry", async || (self.stage.count(sql).await == retry_at).then_some(())).await;
+        post
     }
 
     /// The last message with its verified VAPID claims.

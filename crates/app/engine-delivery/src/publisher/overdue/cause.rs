@@ -18,7 +18,7 @@ use engine_core::teams::assigned;
 use engine_core::texts::texts;
 
 use super::{Delivery, pauses, stopped};
-use crate::publisher::{deliver, repost};
+use crate::publisher::repost;
 
 /// How the details of [`Reason::NeverSent`] that name a cause begin, in every language. Older versions couldn't read a new kind of reason.
 static DETAILS: LazyLock<BTreeMap<&'static str, Cause>> = LazyLock::new(|| {
@@ -97,8 +97,6 @@ impl Situation {
     pub async fn explain(&self, engine: &Engine, jobs: Vec<Job>) -> Result<Vec<Delivery>, ApiError> {
         let ids: Vec<PostId> = jobs.iter().map(|job| job.post).collect();
         let posts = engine.store.posts(&ids).await.map_err(storage)?;
-        let files = posts.values().flat_map(|post| post.draft.images()).collect();
-        let board = if jobs.iter().any(|job| job.state.is_open()) { engine.board_for(&files).await? } else { None };
         let obstacles = crate::clearance::obstacles(engine, &Vec::from_iter(posts.values())).await?;
         let any_missed = jobs.iter().any(|job| job.state == JobState::Missed);
         let paused = if any_missed { pauses::missed(engine).await? } else { BTreeMap::new() };
@@ -106,6 +104,7 @@ impl Situation {
         for job in jobs {
             let Some((post, account)) = posts.get(&job.post).zip(self.accounts.get(&job.account)) else { continue };
             let by_client = obstacles.of_client(post.id, job.account);
+            let obstacle = obstacles.of(post.id, job.account);
             let cause = match job.state {
                 JobState::Published | JobState::Cancelled | JobState::Skipped => continue,
                 JobState::Held => Cause::Held,
@@ -118,11 +117,8 @@ impl Situation {
                     self.of_reason(&job, account).or(pause.copied()).unwrap_or(Cause::NotRunning)
                 }
                 _ if job.remote_copy.is_some() => Cause::AtScheduler,
-                _ if !job.has_ticket() && !deliver::is_signed(post, &job) => Cause::Edited,
-                _ if !job.begun() && board.as_ref().is_some_and(|board| !board.lets_go(post, &self.accounts)) => {
-                    Cause::AwaitingApproval
-                }
-                _ if by_client.is_some() => Cause::AwaitingApproval,
+                _ if !job.has_ticket() && obstacle.is_some_and(Obstacle::needs_sign_off) => Cause::Edited,
+                _ if !job.begun() && obstacle.is_some_and(Obstacle::needs_approval) => Cause::AwaitingApproval,
                 _ => self.of_waiting(engine, &job, post, account).await,
             };
             deliveries.push(Delivery { job, post: post.clone(), cause, by_client });

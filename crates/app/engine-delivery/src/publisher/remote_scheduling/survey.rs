@@ -17,7 +17,7 @@ use engine_core::network::bucket;
 use engine_core::teams::assigned;
 
 use crate::clearance::obstacles;
-use crate::publisher::{deliver, files};
+use crate::publisher::files;
 
 /// How long after its time a scheduler may take to publish a post before the user is warned.
 const OVERDUE_S: i64 = 30 * 60;
@@ -38,7 +38,9 @@ pub struct Delivery {
     pub job: Job,
     pub post: Post,
     pub account: Account,
+    /// Whether a scheduler may keep its copy. Unlike `may_go`, it also follows approvals that are withdrawn after a delivery began.
     pub approved: bool,
+    pub may_go: bool,
 }
 
 impl Delivery {
@@ -128,7 +130,8 @@ impl<'a> Survey<'a> {
                 let (post, account) = (posts.get(&job.post)?.clone(), self.accounts.get(&job.account)?.clone());
                 let approved = board.as_ref().is_none_or(|board| board.lets_go(&post, &self.accounts))
                     && found.of_client(post.id, job.account).is_none();
-                Some(Delivery { job: job.clone(), post, account, approved })
+                let may_go = found.of(post.id, job.account).is_none();
+                Some(Delivery { job: job.clone(), post, account, approved, may_go })
             }));
         }
         Ok(deliveries)
@@ -159,7 +162,7 @@ impl<'a> Survey<'a> {
     }
 
     pub async fn obstacle(&self, one: &Delivery) -> Result<Option<Obstacle>, ApiError> {
-        let Delivery { job, post, account, approved } = one;
+        let Delivery { job, post, account, may_go, .. } = one;
         let adapter = self.engine.built_in_adapter(account)?;
         let (Some(scheduler), Some(content)) = (adapter.scheduler(), post.draft.sent_to(account)) else {
             return Ok(Some(Obstacle::Unsupported));
@@ -183,7 +186,7 @@ impl<'a> Survey<'a> {
             _ if job.strays.len() >= Stray::MAX || post.id.is_republished() => Obstacle::Unsupported,
             _ if lacks_bucket => Obstacle::NoBucket,
             _ if ahead_s > max_s => Obstacle::TooFar { days: max_s / (24 * HOUR_S) },
-            _ if !approved || post.held || !deliver::is_signed(post, job) => Obstacle::NotReady,
+            _ if !may_go => Obstacle::NotReady,
             _ => {
                 let ids: Vec<_> = content.parts.iter().flat_map(|part| &part.images).map(|image| image.media).collect();
                 let files = self.engine.store.media(&ids).await.map_err(storage)?;

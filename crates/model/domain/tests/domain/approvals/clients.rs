@@ -120,8 +120,14 @@ fn ask(office: &mut Office, id: PostId, approved: bool) -> DocumentId {
 
 fn lift(office: &Office, by: u128) -> Mutation {
     let rejection = rejections(office).rejections.last().unwrap().id;
-    let lift =
-        Lift { rejection, of: Version::of(office.post()), by: person(by), at: office.now, reason: String::new() };
+    let lift = Lift {
+        rejection,
+        of: Version::of(office.post()),
+        by: person(by),
+        at: office.now,
+        reason: String::new(),
+        answer_removed: false,
+    };
     let base = ClientLifts::new(CAFE, Vec::new());
     Mutation::WriteDocument(Write::edit(ClientLifts::id_of(CAFE), &ClientLifts::new(CAFE, vec![lift]), Some(&base)))
 }
@@ -237,7 +243,7 @@ fn only_somebody_who_may_sign_off_lifts_a_no_and_only_in_their_own_name() {
 }
 
 #[test]
-fn a_no_that_was_recorded_by_mistake_can_be_undone() {
+fn undoing_a_no_records_a_lift_and_redoing_it_stops_the_post_again() {
     for before in [&[][..], &[true]] {
         let mut office = agency();
         let review = send(&mut office, &[POST]);
@@ -245,8 +251,14 @@ fn a_no_that_was_recorded_by_mistake_can_be_undone() {
         let mistake = answers(&mut office, review, &[false]);
         let undo = domain::inverse(&office.set, &mistake).unwrap();
         office.done(DAN, &mistake);
-        office.done(DAN, &undo);
-        assert_eq!(office.ticket(), Ok(()));
+        add_post(&mut office, &format!("{WORDS} #brunch"));
+        let redo = domain::inverse(&office.set, &undo).unwrap();
+        office.done(ADA, &undo);
+        assert_eq!([POST, OTHER_POST].map(|id| obstacle(&mut office, id)), [None; 2]);
+        let [lift] = stored::<ClientLifts>(&office, ClientLifts::id_of(CAFE)).lifts.try_into().unwrap();
+        assert_eq!((lift.by, lift.rejection), (person(ADA), rejections(&office).rejections[0].id));
+        office.done(DAN, &redo);
+        assert_eq!([POST, OTHER_POST].map(|id| obstacle(&mut office, id)), [REJECTED; 2]);
     }
 }
 
@@ -342,4 +354,56 @@ fn a_no_from_0_5_counts_now_and_its_log_replays_as_it_did() {
     let ticket = Mutation::BeginSend { job, fence };
     assert_eq!(office.ask(DAN, &ticket), Err(Reject::NotApproved));
     assert_eq!(as_0_5(&mut office, &ticket), Ok(()));
+}
+
+const OFFER: &str = "All cakes are half price this Friday until six";
+
+#[test]
+fn a_near_copy_is_stopped_and_another_post_is_not() {
+    let signed = |text| format!("{text}\n\n{}", "Find us at the harbour, every day from eight. ".repeat(4));
+    for (rejected, other, expected) in [
+        ("Rye is back", "Rye is back #bread #local", REJECTED),
+        ("Rye is back #bread", "Rye is back\n\n#local", REJECTED),
+        ("Rye is back", "#Rye is #back", REJECTED),
+        (OFFER, "News! All #cakes are half price\nthis Friday until six. See you there", REJECTED),
+        (OFFER, "All cakes are half price this Saturday until six", REJECTED),
+        (OFFER, "All our cakes are half price this Friday until six", REJECTED),
+        (OFFER, "Cakes are half price this Friday until six", REJECTED),
+        ("金曜日はケーキが全品半額になります", "土曜日はケーキが全品半額になります。#ケーキ", REJECTED),
+        (OFFER, "All drinks are half price this Monday until six", None),
+        (OFFER, "This Friday we are open until half six, and all cakes have a new price", None),
+        ("Rye is back on Friday", "Spelt is back on Friday", None),
+        ("Good morning!", "Good morning! We open at nine today.", None),
+        ("Rye #bread #local #bakery #fresh", "Spelt #bread #local #bakery #fresh", None),
+        (&signed("Rye is back"), &signed("Closed on Monday"), None),
+    ] {
+        let mut office = agency();
+        rewrite(&mut office, for_cafe(rejected));
+        add_post(&mut office, other);
+        ask(&mut office, POST, false);
+        assert_eq!(obstacle(&mut office, OTHER_POST), expected, "{other}");
+    }
+}
+
+#[test]
+fn a_near_copy_goes_once_the_client_approves_its_words() {
+    let corrected = OFFER.replace("six", "five");
+    for approved in [POST, OTHER_POST] {
+        let mut office = agency();
+        rewrite(&mut office, for_cafe(OFFER));
+        ask(&mut office, POST, false);
+        rewrite(&mut office, for_cafe(&corrected));
+        add_post(&mut office, &format!("{corrected} #cake"));
+        assert_eq!(obstacle(&mut office, OTHER_POST), REJECTED);
+        ask(&mut office, approved, true);
+        assert_eq!(obstacle(&mut office, OTHER_POST), None);
+    }
+}
+
+#[test]
+fn a_delivery_to_an_account_that_was_taken_off_the_post_may_not_go() {
+    let mut office = agency();
+    let targets = vec![Target { account: account_id(OTHER_ACCOUNT), variant: None }];
+    office.edit(DAN, Draft { targets, ..for_cafe(WORDS) });
+    assert_eq!(obstacle(&mut office, POST), Some(Obstacle::ChangedAfterSignOff));
 }

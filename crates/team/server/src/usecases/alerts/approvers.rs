@@ -80,6 +80,7 @@ async fn notify(app: &App, org: OrganisationId, channel: Channel) -> Result<bool
                 body: t.approval(subjects.len(), &organisation.name),
                 url: page,
                 tag: format!("approvals-{org}"),
+                reminder: None,
             };
             send_push(app, &subscribers, person, &subjects, write).await?;
         }

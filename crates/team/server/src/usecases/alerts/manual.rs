@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use domain::account::Account;
 use domain::id::{OrganisationId, PersonId};
-use domain::job::{Job, JobState};
+use domain::job::Job;
 use domain::post::Post;
 use uuid::Uuid;
 
@@ -14,7 +14,7 @@ use crate::base::texts::{AlertsTexts, excerpt};
 use crate::base::{App, DAY_MS, Result};
 use crate::usecases::content::review_state::ReviewState;
 use crate::usecases::content::{clearance, index};
-use crate::usecases::push::{self, Notification, Subscribers};
+use crate::usecases::push::{self, Notification, Reminder, Subscribers};
 
 /// Due posts that one check covers, the latest first.
 const POSTS_MAX: i64 = 200;
@@ -63,9 +63,8 @@ async fn notify(app: &App, org: OrganisationId) -> Result<i64> {
     let subscribers = Subscribers::of(app, org).await?;
     for post in &state.posts {
         for (account, job) in state.deliveries(post) {
-            let waits = matches!(job.state, JobState::Scheduled | JobState::Handed);
-            let may_go = obstacles.of(post.id, account.id).is_none();
-            if !waits || !post.is_manual_for(account) || account.removed || !may_go {
+            let Some(reminder) = Reminder::of(job, &obstacles) else { continue };
+            if !post.is_manual_for(account) || account.removed {
                 continue;
             }
             if job.due_at.as_millisecond() > now {
@@ -73,8 +72,8 @@ async fn notify(app: &App, org: OrganisationId) -> Result<i64> {
                 continue;
             }
             for person in recipients(&state, &subscribers, post, account) {
-                let subject = format!("due {} {}", job.id, job.due_at);
-                send_push(app, &subscribers, person, &[subject], |t| notification(t, org, account, job)).await?;
+                let write = |t| notification(t, org, account, job, reminder);
+                send_push(app, &subscribers, person, &[reminder.subject()], write).await?;
             }
         }
     }
@@ -96,11 +95,12 @@ fn recipients(state: &ReviewState, subscribers: &Subscribers, post: &Post, accou
 }
 
 /// Without the post's text, because a locked phone shows it.
-fn notification(t: AlertsTexts, org: OrganisationId, account: &Account, job: &Job) -> Notification {
+fn notification(t: AlertsTexts, org: OrganisationId, account: &Account, job: &Job, reminder: Reminder) -> Notification {
     Notification {
         title: t.due_title(account.network.name()),
         body: t.due(&excerpt(&account.full_handle(), 100)),
         url: format!("/phone/{org}/posts/{}", job.post),
         tag: format!("due-{}", job.id),
+        reminder: Some(reminder),
     }
 }

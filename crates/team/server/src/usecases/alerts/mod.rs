@@ -96,7 +96,7 @@ async fn send_push(
     subjects: &[String],
     write: impl FnOnce(AlertsTexts) -> Notification,
 ) -> Result<()> {
-    let subjects: Vec<String> = subjects.iter().map(|subject| format!("push {subject}")).collect();
+    let subjects: Vec<String> = subjects.iter().map(|subject| push::alert_subject(subject)).collect();
     let keyring = app.store.keyring(subscribers.org).await?;
     let mut tx = app.database.write_in(subscribers.org).await?;
     if remember(&mut tx, app, subscribers.org, person, &subjects).await? {

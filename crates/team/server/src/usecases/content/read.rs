@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use axum::response::Response;
@@ -14,6 +15,7 @@ use domain::plan::Subscription;
 use domain::post::Post;
 use domain::{Key, Record};
 use http::HeaderValue;
+use ledger::clearance::Basis;
 use ledger::store::StoredRow;
 use ledger::{Ledger, StoreError};
 
@@ -36,7 +38,7 @@ pub(crate) struct Loaded {
 
 pub(crate) type Asked = (OrganisationId, PersonId, PostId);
 pub(crate) type Rows = Arc<PostRows>;
-pub(crate) type RowHashes = (OrganisationId, u64, Vec<wire::Digest>);
+pub(crate) type RowHashes = (OrganisationId, Vec<wire::Digest>);
 
 const REPLIES_BYTES: u64 = 16 * 1024 * 1024;
 const REPLIES_KEPT: Duration = Duration::from_secs(60);
@@ -55,16 +57,35 @@ pub(crate) struct Reader {
     pub rows: Batcher<Asked, Result<Option<Rows>>>,
     /// Where a person's last post was. Only a hint: membership is read with every post.
     last: Cache<PersonId, OrganisationId>,
-    /// `ETag`s and bodies, by the ledger's head and the hashes of the rows that they were made from. Those are read for every
-    /// request, so no change is missed.
-    pub replies: Cache<RowHashes, (HeaderValue, Bytes)>,
+    /// By the hashes of the post's rows. Those are read for every request, so no change is missed.
+    pub replies: Cache<RowHashes, Arc<CachedReply>>,
+}
+
+#[derive(Debug)]
+pub(crate) struct CachedReply {
+    pub etag: HeaderValue,
+    pub body: Bytes,
+    /// The other rows that decide what stops the post.
+    pub basis: Basis,
+    /// The ledger's head when they were last compared.
+    pub checked_at: AtomicU64,
+}
+
+impl CachedReply {
+    pub(crate) async fn is_current(&self, app: &App, org: OrganisationId, head: u64) -> Result<bool> {
+        if self.checked_at.load(Ordering::Relaxed) != head && !self.basis.is_current(&app.ledger, org).await? {
+            return Ok(false);
+        }
+        self.checked_at.store(head, Ordering::Relaxed);
+        Ok(true)
+    }
 }
 
 impl FeatureState for Reader {
     fn new(app: &App) -> Self {
         let ledger = app.ledger.clone();
         let rows = Batcher::start(64, move |asked: Vec<Asked>| read_all(ledger.clone(), asked));
-        let weight = |reply: &(HeaderValue, Bytes)| u32::try_from(reply.1.len()).unwrap_or(u32::MAX);
+        let weight = |reply: &Arc<CachedReply>| u32::try_from(reply.body.len()).unwrap_or(u32::MAX);
         let replies = Cache::weighted(cache::capacity(REPLIES_BYTES).time_to_live(REPLIES_KEPT), weight);
         Self { rows, last: Cache::new(cache::capacity(100_000)), replies }
     }

@@ -117,6 +117,10 @@ pub(crate) struct ContentReview {
 }
 
 impl Delivery {
+    pub(crate) fn with_obstacle(job: &Job, obstacles: &Obstacles) -> Option<Self> {
+        Some(Self { stopped_by: obstacles.of(job.post, job.account).and_then(Obstacle::wire), ..Self::of(job)? })
+    }
+
     /// `None` for a delivery that was called off.
     pub(crate) fn of(job: &Job) -> Option<Self> {
         let status = match job.state {
@@ -163,11 +167,7 @@ impl ContentView {
     }
 
     pub(crate) fn of(org: OrganisationId, post: Post, jobs: &[Job], obstacles: &Obstacles) -> Self {
-        let delivery = |job: &Job| {
-            let stopped_by = obstacles.of(post.id, job.account).and_then(Obstacle::wire);
-            Some(Delivery { stopped_by, ..Delivery::of(job)? })
-        };
-        let deliveries: Vec<Delivery> = jobs.iter().filter_map(delivery).collect();
+        let deliveries: Vec<Delivery> = jobs.iter().filter_map(|job| Delivery::with_obstacle(job, obstacles)).collect();
         let reviews = post.votes().iter().map(|vote| ContentReview {
             member_id: vote.by.uuid(),
             decision: vote.verdict,

@@ -1,5 +1,6 @@
 //! Web Push (RFC 8030, 8291 and 8292). A browser's subscription belongs to its session and ends with it.
 
+mod reminder;
 mod send;
 pub(crate) mod vapid;
 
@@ -12,6 +13,7 @@ use uuid::Uuid;
 use web_push_native::Auth;
 use web_push_native::p256::PublicKey;
 
+pub(crate) use self::reminder::Reminder;
 pub(crate) use self::send::deliver;
 pub(crate) use self::vapid::public_key;
 use crate::access::living;
@@ -48,7 +50,7 @@ impl SubscriptionKeys {
 }
 
 /// What the service worker shows. Push services accept about 4,000 bytes.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Notification {
     pub title: String,
     pub body: String,
@@ -56,6 +58,14 @@ pub(crate) struct Notification {
     pub url: String,
     /// It replaces an earlier notification with the same tag.
     pub tag: String,
+    /// Only the server reads it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reminder: Option<Reminder>,
+}
+
+/// Keeps what was pushed apart from what was emailed.
+pub(crate) fn alert_subject(subject: &str) -> String {
+    format!("push {subject}")
 }
 
 pub(crate) fn subscription_place(session: Uuid) -> Vec<u8> {

@@ -5,7 +5,7 @@ use std::time::Duration;
 use domain::id::OrganisationId;
 use uuid::Uuid;
 
-use super::{Subscribers, Subscription, subscription_place, vapid};
+use super::{Notification, Subscribers, Subscription, subscription_place, vapid};
 use crate::access::Membership;
 use crate::base::at_rest::columns::PUSH_PAYLOAD;
 use crate::base::{App, Error, Result, Tenant, at_rest};
@@ -63,8 +63,10 @@ async fn attempt(app: &App, message: Message) -> Result<()> {
         return Ok(());
     }
 
-    let is_wanted = message.expires_at > now && may_receive(app, org, message.session_id).await?;
-    let outcome = if is_wanted { post(app, org, &message).await? } else { Outcome::Done };
+    let outcome = match wanted_payload(app, org, &message).await? {
+        Some(payload) => post(app, &message, payload).await?,
+        None => Outcome::Done,
+    };
     let mut tx = app.database.write_in(org).await?;
     match outcome {
         Outcome::Done => tx.execute("DELETE FROM push_message WHERE id = $1", &[&id]).await,
@@ -80,18 +82,30 @@ async fn attempt(app: &App, message: Message) -> Result<()> {
     Ok(tx.commit().await?)
 }
 
-/// The session or the membership may have ended since the message was queued.
-async fn may_receive(app: &App, org: OrganisationId, session: Uuid) -> Result<bool> {
-    let Some(person) = Subscribers::of(app, org).await?.sessions.remove(&session) else { return Ok(false) };
-    Ok(Membership::of(app, org, person).await?.is_some())
+/// Since the message was queued, the session or the membership may have ended, or its post may have been stopped.
+async fn wanted_payload(app: &App, org: OrganisationId, message: &Message) -> Result<Option<String>> {
+    if message.expires_at <= app.clock.millis() {
+        return Ok(None);
+    }
+    let Some(person) = Subscribers::of(app, org).await?.sessions.remove(&message.session_id) else { return Ok(None) };
+    if Membership::of(app, org, person).await?.is_none() {
+        return Ok(None);
+    }
+    let payload = PUSH_PAYLOAD.decrypt(&app.store.keyring(org).await?, message.id, &message.payload)?;
+    if let Ok(Notification { reminder: Some(reminder), .. }) = serde_json::from_str(&payload)
+        && !reminder.still_applies(app, org).await?
+    {
+        reminder.withdraw(app, org, person).await?;
+        return Ok(None);
+    }
+    Ok(Some(payload))
 }
 
-async fn post(app: &App, org: OrganisationId, message: &Message) -> Result<Outcome> {
+async fn post(app: &App, message: &Message, payload: String) -> Result<Outcome> {
     let place = subscription_place(message.session_id);
     let subscription: Option<Subscription> = at_rest::open(app, &place, &message.sealed).await?;
     let parts = subscription.and_then(|found| url::Url::parse(&found.endpoint).ok().zip(found.keys.decode()));
     let Some((endpoint, (browser_key, auth))) = parts else { return Ok(Outcome::Unsubscribed) };
-    let payload = PUSH_PAYLOAD.decrypt(&app.store.keyring(org).await?, message.id, &message.payload)?;
     let body = web_push_native::encrypt(payload.into_bytes(), &browser_key, &auth)
         .map_err(|error| Error::internal("push", &error))?;
     let key = vapid::key(app).await?;

@@ -1,6 +1,7 @@
 //! Which events follow from a post's change, and what their messages say. A message holds ids and links, but no text or name.
 
 use domain::api::WebhookEvent;
+use domain::clearance::Obstacle;
 use domain::id::{JobId, OrganisationId};
 use domain::post::{Post, PostStatus};
 use domain::{Key, Record};
@@ -10,6 +11,7 @@ use uuid::Uuid;
 use crate::access::plan;
 use crate::base::at_rest::columns::WEBHOOK_PAYLOAD;
 use crate::base::{App, Code, Result, Tx, id};
+use crate::usecases::content::clearance;
 use crate::usecases::content::index::{self, Marks};
 use crate::usecases::content::view::Delivery;
 
@@ -77,12 +79,14 @@ pub(crate) async fn prepare(app: &App, org: OrganisationId, posts: &[Post]) -> R
 async fn data(app: &App, org: OrganisationId, post: &Post) -> Result<Value> {
     let keys: Vec<Key> = post.deliveries.iter().map(|account| Key::Job(JobId::of(post.id, *account))).collect();
     let jobs = app.ledger.records(org, &keys).await?;
-    let deliveries: Vec<Delivery> =
-        jobs.iter().filter_map(|record| if let Record::Job(job) = record { Delivery::of(job) } else { None }).collect();
+    let obstacles = clearance::obstacles(app, org, &[post]).await?;
+    let jobs = jobs.iter().filter_map(|record| if let Record::Job(job) = record { Some(job) } else { None });
+    let deliveries: Vec<Delivery> = jobs.filter_map(|job| Delivery::with_obstacle(job, &obstacles)).collect();
     Ok(json!({
         "organization_id": org,
         "content_id": post.id,
         "status": post.status,
+        "stopped_by": obstacles.of_post(post.id).and_then(Obstacle::wire),
         "version": post.version,
         "scheduled_at": post.schedule.as_ref().map(|due| due.at),
         "deliveries": deliveries,

@@ -101,7 +101,7 @@ pub(super) fn answers(visit: &Visit, standings: &[Standing], members: &[Member])
             let verdict = frame::badge(PostStatus::ChangesRequested);
             entries.push(visit.entry(t.client(), rejection.at, false, &rejection.comment, &verdict));
         }
-        if let Some(lift) = standing.lift.as_ref().filter(|_| standing.state == ClientState::Lifted) {
+        if let Some(lift) = standing.shown_lift() {
             let is_own = lift.by == visit.caller.person();
             let verdict = html! { span.badge { (t.client_lifted()) } };
             entries.push(visit.entry(name(members, lift.by), lift.at, is_own, &lift.reason, &verdict));

@@ -1,6 +1,7 @@
 //! A post that its client rejected, taken through everything on the server that shows it. A route or an agent's tool that shows
 //! the post fails here until it has a row.
 
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use domain::document::Write;
@@ -15,7 +16,7 @@ use domain::{Key, Mutation, Record};
 use reqwest::Method;
 use serde_json::{Value, json};
 
-use super::{Client, apply, mcp, member};
+use super::{Client, apply, mcp, member, tomorrow};
 use crate::both;
 use crate::client_links::require_approver;
 use crate::organisations::id;
@@ -81,7 +82,12 @@ async fn stored_post(stage: &Stage, org: &str, post: &str) -> Post {
     post
 }
 
-async fn reject(stage: &Stage, org: &str, post: &str) {
+pub(super) async fn add_client(stage: &Stage, org: &str, account: &str) {
+    let text = PersonaText { name: "Café".into(), accounts: vec![account.parse().unwrap()], ..PersonaText::default() };
+    apply(stage, org, &Mutation::AddPersona { persona: CAFE, text }).await;
+}
+
+pub(super) async fn reject(stage: &Stage, org: &str, post: &str) {
     let shown = ShownPost::of(&stored_post(stage, org, post).await).unwrap();
     let mut review = ClientReview::new(CAFE, "en", vec![shown]);
     review.answers.push(Answer::new(1, false, COMMENT.into(), stage.app.clock.now()));
@@ -99,6 +105,7 @@ async fn lift(stage: &Stage, org: &str, post: &str) {
         by: post.author,
         at: stage.app.clock.now(),
         reason: "Agreed by phone".into(),
+        answer_removed: false,
     };
     let write = Write::edit(ClientLifts::id_of(CAFE), &ClientLifts::new(CAFE, vec![lift]), None);
     apply(stage, org, &Mutation::WriteDocument(write)).await;
@@ -166,8 +173,7 @@ async fn change_in_every_way(bakery: &Bakery, post: &str) {
 both!(every_reader_obeys_the_clients_rejection_until_a_person_lifts_it, |store| {
     let Some(bakery) = Bakery::new(store).await else { return };
     let Bakery { stage, ada, org, account, .. } = &bakery;
-    let text = PersonaText { name: "Café".into(), accounts: vec![account.parse().unwrap()], ..PersonaText::default() };
-    apply(stage, org, &Mutation::AddPersona { persona: CAFE, text }).await;
+    add_client(stage, org, account).await;
     let link = ada.send(&format!("POST /organizations/{org}/client-links"), json!({ "name": "Café" })).await.is(201);
     let link = link["url"].as_str().unwrap().strip_prefix(&stage.origin).unwrap();
     let mut phone = bakery.phone_of(ada).await;
@@ -202,4 +208,33 @@ both!(every_reader_obeys_the_clients_rejection_until_a_person_lifts_it, |store| 
     assert!(waiting.says("until the client approves it") && !waiting.says(POST_NOW), "{waiting:?}");
     let reply = ada.send(&format!("POST /content/{post}/publish"), json!({})).await.is(202);
     assert!(reply["message"].as_str().unwrap().contains("until the client approves it"), "{reply}");
+});
+
+both!(a_queued_push_is_withdrawn_when_its_post_is_stopped_and_sent_after_the_lift, |store| {
+    let Some(bakery) = Bakery::new(store).await else { return };
+    let Bakery { stage, ada, org, account, .. } = &bakery;
+    add_client(stage, org, account).await;
+    bakery.phone_of(ada).await;
+    let post = bakery.throttled().await;
+    reject(stage, org, &post).await;
+    bakery.status.store(201, Ordering::SeqCst);
+    stage.clock.advance(Duration::from_secs(120));
+    bakery.settles_at(1).await;
+    lift(stage, org, &post).await;
+    bakery.settles_at(2).await;
+});
+
+both!(a_cached_answer_outlasts_other_posts_but_not_a_rejection, |store| {
+    let Some(bakery) = Bakery::new(store).await else { return };
+    let Bakery { stage, ada, org, account, .. } = &bakery;
+    add_client(stage, org, account).await;
+    let content = json!({ "text": REJECTED, "platform_identity_ids": [account], "scheduled_at": tomorrow() });
+    let post = stored_post(stage, org, &ada.send("POST /content", content.clone()).await.id()).await;
+    let ledger = &stage.app.ledger;
+    let id = org.parse().unwrap();
+    let (_, basis) = ledger::clearance::obstacles(ledger, id, stage.app.clock.now(), &[&post]).await.unwrap();
+    let copy = ada.send("POST /content", content).await.id();
+    assert!(basis.is_current(ledger, id).await.unwrap());
+    reject(stage, org, &copy).await;
+    assert!(!basis.is_current(ledger, id).await.unwrap());
 });

@@ -9,7 +9,7 @@ use axum::routing::post;
 use http::{HeaderMap, StatusCode};
 use serde_json::{Value, json};
 
-use super::{bakery, member, tomorrow};
+use super::{bakery, member, stopped, tomorrow};
 use crate::both;
 use crate::stage::{Stage, Store, installed, until};
 
@@ -168,4 +168,23 @@ both!(a_webhook_is_turned_off_when_its_creator_loses_access, |store| {
     assert_eq!((&taken_over["enabled"], &taken_over["creator_id"]), (&json!(true), &owner["id"]));
     let post = ada.send("POST /content", planned).await.id();
     assert!(receiver.nth(0).await.1.contains(&post), "nothing was sent about the earlier posts");
+});
+
+both!(an_approval_says_that_the_client_still_stops_the_post, |store| {
+    let receiver = Receiver::start().await;
+    let stage = receiver.stage(store).await;
+    let Some((ada, org)) = bakery(&stage).await else { return };
+    let (ben, _) = member(&stage, &ada, &org, "approver").await;
+    ada.send(&format!("POST /organizations/{org}/approval-chains"), json!({ "name": "Review" })).await.is(201);
+    let page = ada.manual_identity("Bakery").await;
+    stopped::add_client(&stage, &org, &page).await;
+    let planned = json!({ "text": "Rye", "platform_identity_ids": [page], "scheduled_at": tomorrow() });
+    let post = ada.send("POST /content", planned).await.id();
+    stopped::reject(&stage, &org, &post).await;
+    ada.send(&format!("POST /organizations/{org}/webhooks"), json!({ "url": receiver.url() })).await.is(201);
+    ben.send(&format!("POST /content/{post}/approve"), Value::Null).await.is(200);
+    let message: Value = serde_json::from_str(&receiver.nth(0).await.1).unwrap();
+    assert_eq!(message["type"], "content.approved");
+    assert_eq!(message["data"]["stopped_by"], "client_rejected");
+    assert_eq!(message["data"]["deliveries"][0]["stopped_by"], "client_rejected");
 });

@@ -1,5 +1,7 @@
 //! Routes that list and read posts.
 
+use std::sync::Arc;
+
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use domain::id::PostId;
@@ -8,7 +10,7 @@ use http::{HeaderValue, header};
 use crate::access::Caller;
 use crate::base::{App, Code, Error, Result};
 use crate::usecases::content::list::{ContentFilter, load_page};
-use crate::usecases::content::read::{RowHashes, locate, parse};
+use crate::usecases::content::read::{CachedReply, RowHashes, locate, parse};
 use crate::usecases::content::view::ContentView;
 use crate::usecases::content::{Reader, clearance};
 use crate::usecases::shapes::{Paging, bad_cursor, page, read_cursor, write_cursor};
@@ -42,21 +44,22 @@ pub(crate) async fn list_content(
     responses((status = 200, body = ContentView, headers(("ETag" = String, description = "For `If-Match`")))))]
 pub(crate) async fn get_content(app: App, caller: Caller, Path(id): Path<PostId>) -> Result<Response> {
     let (org, found) = locate(&app, &caller, id).await?;
-    let key: RowHashes = (org, found.seq, found.rows.iter().map(|row| row.hash).collect());
-    let (etag, body) = match app.state::<Reader>().replies.get(&key) {
-        Some(reply) => reply,
-        None => {
+    let key: RowHashes = (org, found.rows.iter().map(|row| row.hash).collect());
+    let reply = match app.state::<Reader>().replies.get(&key) {
+        Some(reply) if reply.is_current(&app, org, found.seq).await? => reply,
+        _ => {
             let loaded = parse(org, &found.rows)?.ok_or(Code::NotFound)?;
             let etag = HeaderValue::from_str(&format!("\"{}\"", loaded.post.version));
             let etag = etag.map_err(|error| Error::internal("content", &error))?;
-            let obstacles = Box::pin(loaded.obstacles(&app)).await?;
+            let (obstacles, basis) = clearance::with_basis(&app, org, &[&loaded.post]).await?;
             let body =
                 serde_json::to_vec(&loaded.view(&obstacles)).map_err(|error| Error::internal("content", &error))?;
-            let reply = (etag, Bytes::from(body));
-            app.state::<Reader>().replies.insert(key, reply.clone());
+            let reply = Arc::new(CachedReply { etag, body: Bytes::from(body), basis, checked_at: found.seq.into() });
+            app.state::<Reader>().replies.insert(key, Arc::clone(&reply));
             reply
         }
     };
-    let headers = [(header::CONTENT_TYPE, HeaderValue::from_static("application/json")), (header::ETAG, etag)];
-    Ok((headers, body).into_response())
+    let headers =
+        [(header::CONTENT_TYPE, HeaderValue::from_static("application/json")), (header::ETAG, reply.etag.clone())];
+    Ok((headers, reply.body.clone()).into_response())
 }
