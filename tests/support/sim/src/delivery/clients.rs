@@ -8,7 +8,7 @@ use super::posts::Shape;
 use super::time::{MINUTE, SECOND};
 use super::world::{ADA, Outcome, World};
 
-const REQUIRE: &str = "require_client_approval";
+pub const REQUIRE: &str = "require_client_approval";
 pub const ANSWER: &str = "import_review";
 pub const LIFT: &str = "lift_client_stop";
 
@@ -18,6 +18,9 @@ impl World {
             json!({ "name": "Bakery", "color": "fern", "voice": "", "audience": "", "accounts": [self.account] });
         self.succeed("save_persona", json!({ "text": text }))?;
         let persona = self.read(ADA, "list_personas", json!({}))?[0]["persona"]["id"].take();
+        if self.is_team() && self.random.percent(50) {
+            return self.ask_a_guest(&persona);
+        }
         if self.random.percent(70) {
             return self.meet_a_rejection(persona);
         }

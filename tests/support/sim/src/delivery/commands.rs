@@ -9,7 +9,8 @@ pub const PLAYED: &str = "
     decide_reply save_reply_draft act_on_message sync_now save_chain review_posts withdraw_review collect_inbox
     erase_conversation decide_job set_publishing connect_with_password check_account import_posts delete_queue
     duplicate_posts schedule_planned_drafts export_review import_review require_client_approval lift_client_stop
-    delete_media settle_merge settle_refused change_member delete_chain offer_publishing end_publishing entrust_account";
+    delete_media settle_merge settle_refused change_member delete_chain offer_publishing end_publishing entrust_account
+    name_client_guests";
 
 /// They can lead to a delivery or prevent one, and scenarios don't run them yet. Don't add to this list.
 pub const NOT_PLAYED: &[&str] = &[
@@ -22,8 +23,6 @@ pub const NOT_PLAYED: &[&str] = &[
     pause_automations set_automation_level set_automation_policy import_automation",
     // They change who may approve, which the sync scenarios vary.
     "remove_member leave_team save_role delete_role go_away come_back",
-    // The simulated team server has no guests (`approvals/clients.rs` in the tests of `domain`).
-    "name_client_guests",
     // They change which computer has a login or may use it (`tests/headless`: entrusted, machine, sign_ins).
     "unlock_vault recover_vault replace_vault add_by_hand choose_accounts paste_callback
     forget_app_keys remove_organisation_app save_bucket forget_bucket

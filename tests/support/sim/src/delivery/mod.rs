@@ -12,6 +12,7 @@ mod bluesky;
 mod buffer;
 mod clients;
 pub mod commands;
+mod guests;
 mod idle;
 mod item;
 mod judge;

@@ -3,7 +3,9 @@
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result, bail, ensure};
+use domain::Mutation;
+use domain::id::PersonId;
 use domain::team::{Personas, Role};
 use ledger::store::{Backup, MemoryStore, OrgStore as _};
 use ledger::{Admitted, Ledger};
@@ -11,7 +13,7 @@ use serde_json::{Value, json};
 use tokio::runtime::{Builder, Runtime};
 use uuid::Uuid;
 use wire::inbox::Item;
-use wire::push::Answer;
+use wire::push::{Answer, Envelope, Push};
 
 use super::site::{list, text};
 use super::time::timestamp;
@@ -54,6 +56,29 @@ impl TeamServer {
             Ok(())
         })?;
         Ok(Self { ledger, store, inbox: Vec::new(), entrusted: None, refusals: 0, runtime })
+    }
+
+    pub fn add_guest(&self, guest: PersonId, now: i64) -> Result<()> {
+        let admitted = Admitted { person: guest, name: "Gil".into(), role: Role::Guest, personas: Personas::All };
+        self.runtime.block_on(self.ledger.admit(
+            organisation(),
+            person(ADA),
+            guest.uuid(),
+            admitted,
+            timestamp(now),
+        ))?;
+        Ok(())
+    }
+
+    /// What the server does for a page in a browser, which has no replica.
+    pub fn apply_as(&self, actor: PersonId, mutation: &Mutation, now: i64) -> Result<()> {
+        self.store.clock.store(timestamp(now).as_microsecond(), Ordering::Relaxed);
+        let client = Uuid::from_u128(timestamp(now).as_nanosecond().cast_unsigned());
+        let mutations = vec![Envelope::seal(1, client, timestamp(now), mutation)?];
+        let push = Push { client, epoch: None, base: None, mutations };
+        let reply = self.runtime.block_on(self.ledger.push(organisation(), actor, push))?;
+        ensure!(matches!(reply.results[0].answer, Answer::Applied { .. }), "the decision was refused: {reply:?}");
+        Ok(())
     }
 
     pub fn backup(&self) -> Result<Backup> {
