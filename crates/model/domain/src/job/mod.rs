@@ -14,6 +14,7 @@
 mod bounds;
 mod claims;
 mod machine;
+mod mark;
 mod plan;
 mod refusal;
 mod remote_scheduling;
@@ -26,6 +27,7 @@ mod unconfirmed;
 #[cfg(apply)]
 pub(crate) use bounds::check;
 pub use claims::Claims;
+pub(crate) use mark::Mark;
 pub use refusal::Refusal;
 pub use remote_scheduling::{RemoteChange, RemoteCopy, RemoteNote, RemoteStep};
 pub use similar::SimilarPost;
@@ -218,6 +220,7 @@ pub struct Job {
     pub fence: u32,
     pub lease_until: Option<Timestamp>,
     /// Not to be claimed before this instant: back-off and rate limits.
+    // also stores a `Mark`
     pub not_before: Option<Timestamp>,
     /// The number of the last ticket. It only grows, so a report names one ticket, whatever happened since.
     pub attempt: u32,

@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use super::{Job, JobState, Reason, Remote, StrayOrigin, StrayStanding, plus};
+use super::{Job, JobState, Mark, Reason, Remote, StrayOrigin, StrayStanding, plus};
 use crate::account::Account;
 use crate::hash::ContentHash;
 use crate::id::{AccountId, JobId, PersonId};
@@ -11,9 +11,6 @@ use crate::post::Post;
 use crate::reject::Reject;
 use crate::service::Service;
 use crate::team::Right;
-
-/// 2999-01-01. As a job's `not_before`, it keeps the publishers of all versions away.
-const NEVER: Timestamp = Timestamp::constant(32_472_144_000, 0);
 
 /// A post that a scheduler has, or may have.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -181,8 +178,8 @@ impl Job {
 
     /// Keeps publishers away from a job that has a copy, whatever else has changed, and forgets what is settled.
     pub(crate) fn parked(mut self) -> Self {
-        if self.remote_copy.is_some() && self.state == JobState::Scheduled {
-            self.not_before = Some(NEVER);
+        if self.remote_copy.is_some() {
+            self.set_mark(Mark::AtScheduler);
         }
         self.drop_settled_strays();
         self.drop_unsent_texts();

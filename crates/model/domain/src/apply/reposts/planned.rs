@@ -15,7 +15,7 @@ use crate::apply::many::{hold, resume, undecided};
 use crate::apply::posts::{cancel_open, finish, jobs_of, new, sign_off, touched};
 use crate::apply::{Context, Decided, Edition, Halt, View};
 use crate::id::{AccountId, JobId, PostId};
-use crate::job::{Job, JobState, plus};
+use crate::job::{Job, JobState, Mark, plus};
 use crate::mutation::{Mutation, PartKeys};
 use crate::post::{Draft, Post};
 use crate::record::{Key, ReadSet, Record, WriteSet};
@@ -180,8 +180,10 @@ fn remove(set: View<'_>, original: &Post, id: PostId, remembers: bool) -> Decide
     let (now, held) = (set.context().now, remembers && is_held_by_user(set, repost)?);
     let mut jobs = cancel_open(set, repost, now)?;
     if set.is_after_0_4() && !remembers {
-        let marked = jobs_of(set, repost)?.into_iter().filter(|job| is_unscheduled(job));
-        jobs.extend(marked.map(|job| Job { not_before: None, ..job.clone() }));
+        for mut job in jobs_of(set, repost)?.into_iter().filter(|job| job.has_mark(Mark::UnscheduledByUser)).cloned() {
+            job.clear_mark(Mark::UnscheduledByUser);
+            jobs.push(job);
+        }
     }
     finish(set, Post { deleted: true, schedule: None, sign_off: None, held, ..touched(repost, now) }, jobs)
 }
@@ -218,38 +220,35 @@ fn adjust(
         _ => WriteSet::new(),
     };
     for record in &mut writes {
-        if let Record::Job(job @ Job { state: JobState::Held, .. }) = record {
-            job.not_before = (!is_held_by_user).then_some(job.due_at);
+        match record {
+            Record::Job(job) if is_held_by_user => job.clear_mark(Mark::HeldForOriginal),
+            Record::Job(job) => job.set_mark(Mark::HeldForOriginal),
+            _ => {}
         }
     }
     Ok(writes)
 }
 
 fn is_held_by_user(set: View<'_>, repost: &Post) -> Decided<bool> {
-    Ok(repost.held && !jobs_of(set, repost)?.into_iter().any(is_held_for_original))
+    Ok(repost.held && !jobs_of(set, repost)?.into_iter().any(|job| job.has_mark(Mark::HeldForOriginal)))
 }
 
 /// Whether the user deleted or unscheduled it.
 fn is_dropped_by_user(set: View<'_>, repost: &Post) -> Decided<bool> {
-    Ok(if repost.sign_off.is_some() { repost.deleted } else { jobs_of(set, repost)?.into_iter().any(is_unscheduled) })
+    Ok(if repost.sign_off.is_some() {
+        repost.deleted
+    } else {
+        jobs_of(set, repost)?.into_iter().any(|job| job.has_mark(Mark::UnscheduledByUser))
+    })
 }
 
 /// Once an unscheduled repost is deleted too, only this mark tells it from one that left with its post. Scheduling clears it.
 pub(in crate::apply) fn mark_unscheduled(set: View<'_>, post: &Post, jobs: &mut [Job]) {
     if set.is_after_0_4() && post.id.kind() == PostKind::Repost {
-        for job in jobs.iter_mut().filter(|job| job.state == JobState::Cancelled) {
-            job.not_before = Some(job.due_at);
+        for job in jobs {
+            job.set_mark(Mark::UnscheduledByUser);
         }
     }
-}
-
-fn is_unscheduled(job: &Job) -> bool {
-    job.state == JobState::Cancelled && job.not_before == Some(job.due_at)
-}
-
-/// A user's hold never ends by itself, so ours is marked. `not_before` is otherwise empty on hold, and this value delays nothing.
-fn is_held_for_original(job: &Job) -> bool {
-    job.state == JobState::Held && job.not_before == Some(job.due_at)
 }
 
 /// In the name of whoever signed the original off. Its approvals are its own.
