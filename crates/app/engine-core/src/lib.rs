@@ -41,6 +41,7 @@ mod stop;
 pub mod teams;
 pub mod texts;
 pub mod transfers;
+pub mod unsent;
 pub mod vault;
 mod zone;
 

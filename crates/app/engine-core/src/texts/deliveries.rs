@@ -8,6 +8,7 @@ use domain::mutation::PostsChange;
 use networks::link::LinkError;
 
 use super::PublisherTexts;
+use crate::unsent::Unsent;
 
 impl PublisherTexts {
     /// One line of the job's log: what this step did.
@@ -72,17 +73,17 @@ impl PublisherTexts {
         domain::service::Service::of_accepted(detail).map(|service| self.root().services.accepted(service.name()))
     }
 
-    /// Whether nothing was sent for another cause than the connection to the network.
-    pub(crate) fn names_cause(self, detail: &str) -> bool {
-        let causes = [self.asleep(), self.team_server_unreachable(), self.team_server_slow(), self.account_refused()];
-        causes.iter().any(|cause| detail.starts_with(*cause))
+    /// `None` if the stored detail is no [`Unsent`].
+    pub(super) fn unsent(self, detail: &str) -> Option<String> {
+        let (unsent, appended) = Unsent::from_detail(detail)?;
+        let sentence = unsent.sentence(self.root());
+        Some(self.reason_not_sent(&ended(&format!("{sentence}{appended}"))))
     }
 
     fn report(self, outcome: &Outcome) -> String {
         match outcome {
             Outcome::Published { .. } => self.accepted().into(),
-            Outcome::NeverSent { detail } if self.names_cause(detail) => self.reason_not_sent(&ended(detail)),
-            Outcome::NeverSent { .. } => self.no_connection().into(),
+            Outcome::NeverSent { detail } => self.unsent(detail).unwrap_or_else(|| self.no_connection().into()),
             Outcome::Refused { status, detail } => {
                 self.refusal(*status, detail).unwrap_or_else(|| self.rejected(status))
             }
@@ -113,7 +114,7 @@ impl PublisherTexts {
                 self.refusal(*status, detail).unwrap_or_else(|| quoting(self.reason_rejected(status), detail))
             }
             Reason::ReconnectNeeded => self.reason_login().into(),
-            Reason::NeverSent { detail } => self.reason_not_sent(&ended(detail)),
+            Reason::NeverSent { detail } => self.unsent(detail).unwrap_or_else(|| self.reason_not_sent(&ended(detail))),
             Reason::RateLimited { .. } => self.reason_rate_limit().into(),
             Reason::AnswerLost { detail } if let Some(sentence) = self.at_service(detail) => sentence,
             Reason::AnswerLost { .. } => self.reason_no_answer().into(),

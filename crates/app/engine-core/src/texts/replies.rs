@@ -20,8 +20,8 @@ impl RepliesTexts {
     pub fn trouble(self, job: &Job, account: &Account) -> String {
         let why = match &job.reason {
             Some(Reason::BreaksRules { detail }) => detail.clone(),
-            Some(Reason::NeverSent { detail }) if !self.root().publisher.names_cause(detail) => {
-                self.no_connection().to_owned()
+            Some(Reason::NeverSent { detail }) => {
+                self.root().publisher.unsent(detail).unwrap_or_else(|| self.no_connection().to_owned())
             }
             Some(reason) => self.root().publisher.why(reason),
             None => self.needs_publisher().to_owned(),

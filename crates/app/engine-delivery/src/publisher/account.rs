@@ -5,6 +5,7 @@ use domain::account::Account;
 use domain::job::{Reason, Refusal};
 use engine_core::engine::Engine;
 use engine_core::sessions::NoSession;
+use engine_core::unsent::Unsent;
 use networks::{CallError, Credential};
 
 /// After the network refused the login `used`. If it refuses the account itself, this marks the account and returns the detail for
@@ -75,8 +76,8 @@ async fn refusal(engine: &Engine, account: &Account) -> Option<String> {
 }
 
 fn refused(engine: &Engine, words: &str) -> String {
-    let refused = engine.texts().publisher.account_refused();
-    if words.is_empty() { refused.to_owned() } else { format!("{refused} ({words})") }
+    let refused = Unsent::AccountRefused.to_detail(engine.texts());
+    if words.is_empty() { refused } else { format!("{refused} ({words})") }
 }
 
 async fn current(engine: &Engine, account: &Account) -> Account {

@@ -56,6 +56,7 @@ use engine_core::engine::{Engine, Note, Shared};
 use engine_core::errors::storage;
 use engine_core::restore::pending;
 use engine_core::teams::assigned;
+use engine_core::unsent::Unsent;
 use futures::FutureExt;
 use jiff::Timestamp;
 use tokio::sync::Notify;
@@ -232,9 +233,7 @@ async fn tick(engine: &Shared, running: &SharedRunning, first: bool) -> Result<O
     let now = engine.now();
     // without a credential nothing is sent and nobody is asked; whoever opens the vault wakes the publisher
     let closed = engine.vault.require_open().err().map(|error| match error {
-        engine_core::vault::VaultError::Closed(state) => {
-            engine_core::errors::closed(state, engine.texts().vault).message
-        }
+        engine_core::vault::VaultError::Closed(state) => Unsent::Vault(state).to_detail(engine.texts()),
         error => engine_core::errors::vault(error).message,
     });
     let paused = !matches!(engine.publishing(), Publishing::Running);

@@ -14,6 +14,7 @@ use domain::job::{Job, JobState, Outcome, Reason, plus};
 use domain::team::Right;
 use engine_core::engine::{Done, Engine};
 use engine_core::errors::storage;
+use engine_core::unsent::Unsent;
 use jiff::Timestamp;
 
 use super::deliver::{release, retry_later};
@@ -104,7 +105,7 @@ pub(super) async fn claim(engine: &Engine, job: &Job) -> Option<Job> {
         return step(engine, claim).await;
     }
     let done = engine.try_mutate(&claim, engine_core::engine::Note::default()).await.ok()?.ok()?;
-    let (t, asked) = (engine.texts().publisher, engine.ports.clock.uptime());
+    let asked = engine.ports.clock.uptime();
     let is_granted = engine.is_granted(done.mid).await;
     let claimed = current(engine, job).await.filter(|job| job.state == JobState::Claimed)?;
     if !is_granted {
@@ -116,22 +117,22 @@ pub(super) async fn claim(engine: &Engine, job: &Job) -> Option<Job> {
         release(engine, &claimed, -Job::LEASE_S, reason, String::new()).await;
     } else if engine.ports.clock.uptime().saturating_sub(asked) > LIFE {
         // a ticket would expire on its way here
-        blame_server(engine, &claimed, t.team_server_slow()).await;
+        blame_server(engine, &claimed, Unsent::TeamServerSlow).await;
     } else {
         return Some(claimed);
     }
     None
 }
 
-fn why_no_answer(engine: &Engine) -> &'static str {
+fn why_no_answer(engine: &Engine) -> Unsent {
     match &engine.team {
-        Some(team) if team.timed_out() => engine.texts().publisher.team_server_slow(),
-        _ => engine.texts().publisher.team_server_unreachable(),
+        Some(team) if team.timed_out() => Unsent::TeamServerSlow,
+        _ => Unsent::TeamServerAbsent,
     }
 }
 
-async fn blame_server(engine: &Engine, job: &Job, detail: &str) {
-    retry_later(engine, job, Reason::NeverSent { detail: detail.to_owned() }, String::new()).await;
+async fn blame_server(engine: &Engine, job: &Job, why: Unsent) {
+    retry_later(engine, job, Reason::NeverSent { detail: why.to_detail(engine.texts()) }, String::new()).await;
 }
 
 /// The delivery with its ticket, if it counts. One that the server refused is as it was, and there is nothing to report.
@@ -149,11 +150,11 @@ pub(super) async fn ticket(engine: &Engine, done: &Done, timer: &mut Timer) -> O
     if !is_ours(&job) {
         // the grace time may have ended while the request was on its way
         if timer.server_was_slow() && job.state == JobState::Prepared && job.fence == granted.fence {
-            blame_server(engine, &job, engine.texts().publisher.team_server_slow()).await;
+            blame_server(engine, &job, Unsent::TeamServerSlow).await;
         }
         return None;
     }
-    let outcome = Outcome::NeverSent { detail: why_no_answer(engine).to_owned() };
+    let outcome = Outcome::NeverSent { detail: why_no_answer(engine).to_detail(engine.texts()) };
     let report = Mutation::Report { job: granted.id, attempt: granted.attempt, outcome };
     step_noting(engine, report, String::new()).await;
     None

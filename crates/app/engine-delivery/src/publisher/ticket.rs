@@ -7,6 +7,7 @@ use domain::account::Account;
 use domain::job::{Job, Outcome};
 use domain::network::descriptor::MediaTransport;
 use engine_core::engine::Engine;
+use engine_core::unsent::Unsent;
 use networks::ImageFile;
 
 pub(super) const LIFE: Duration = Duration::from_secs(Job::TICKET_S.unsigned_abs());
@@ -50,16 +51,16 @@ impl Timer {
     }
 
     /// Why the ticket must be returned unused, if it must.
-    pub(super) fn too_late(&self, engine: &Engine) -> Option<&'static str> {
-        let (t, age) = (engine.texts().publisher, self.age(engine));
+    pub(super) fn too_late(&self, engine: &Engine) -> Option<Unsent> {
+        let age = self.age(engine);
         #[cfg(feature = "planted")]
         if domain::planted::is(domain::planted::Planted::SlowServerNeverSends) && age > START_WITHIN {
-            return Some(t.asleep());
+            return Some(Unsent::Asleep);
         }
         if age.saturating_sub(self.at_server) > START_WITHIN {
-            return Some(t.asleep());
+            return Some(Unsent::Asleep);
         }
-        (age > GRANT_WITHIN).then(|| t.team_server_slow())
+        (age > GRANT_WITHIN).then_some(Unsent::TeamServerSlow)
     }
 
     /// Runs `request`. The error is the outcome of one that was too late to start, or was cut off.
@@ -70,7 +71,7 @@ impl Timer {
         request: impl Future<Output = T>,
     ) -> Result<T, Outcome> {
         if let Some(why) = self.too_late(engine) {
-            return Err(Outcome::NeverSent { detail: why.to_owned() });
+            return Err(Outcome::NeverSent { detail: why.to_detail(engine.texts()) });
         }
         // an upload may outlast any ticket where nothing repeats it automatically (ADR 105)
         let uploads = !files.is_empty() && account.media_transport() == MediaTransport::InRequest;

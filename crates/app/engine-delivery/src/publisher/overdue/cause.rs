@@ -1,11 +1,9 @@
 //! Chooses a delivery's cause. What is in its way now counts before the result of its last attempt.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::LazyLock;
 
 use contract::ApiError;
 use contract::overdue::Cause;
-use contract::program::Language;
 use domain::account::{Account, Health};
 use domain::clearance::Obstacle;
 use domain::id::{AccountId, PostId};
@@ -15,33 +13,10 @@ use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use engine_core::lines::Accounts;
 use engine_core::teams::assigned;
-use engine_core::texts::texts;
+use engine_core::unsent::Unsent;
 
 use super::{Delivery, pauses, stopped};
 use crate::publisher::repost;
-
-/// How the details of [`Reason::NeverSent`] that name a cause begin, in every language. Older versions couldn't read a new kind of reason.
-static DETAILS: LazyLock<BTreeMap<&'static str, Cause>> = LazyLock::new(|| {
-    let mut details = BTreeMap::new();
-    for t in Language::offered().map(texts) {
-        let vault = [
-            t.vault.missing(),
-            t.vault.locked(),
-            t.vault.keyring_asked(),
-            t.vault.keyring_locked(),
-            t.vault.keyring_denied(),
-            t.vault.keyring_unavailable(),
-            t.vault.key_missing(),
-            t.vault.wrong_key(),
-        ];
-        details.extend(vault.map(|detail| (detail, Cause::VaultLocked)));
-        details.insert(t.publisher.team_server_unreachable(), Cause::TeamServerAbsent);
-        details.insert(t.publisher.team_server_slow(), Cause::TeamServerSlow);
-        details.insert(t.publisher.account_refused(), Cause::AccountRefused);
-        details.insert(t.publisher.asleep(), Cause::NotRunning);
-    }
-    details
-});
 
 /// What holds for all of a workspace's deliveries at one moment.
 #[derive(Debug)]
@@ -173,10 +148,9 @@ impl Situation {
 
     fn of_reason(&self, job: &Job, account: &Account) -> Option<Cause> {
         Some(match job.reason.as_ref()? {
-            Reason::NeverSent { detail } => DETAILS
-                .iter()
-                .find(|(start, _)| detail.starts_with(**start))
-                .map_or(Cause::Offline, |(_, cause)| *cause),
+            Reason::NeverSent { detail } => {
+                Unsent::from_detail(detail).map_or(Cause::Offline, |(unsent, _)| unsent.cause())
+            }
             Reason::ReconnectNeeded | Reason::AccountUnavailable => self.of_login(account),
             Reason::RefusedByNetwork { status: 401 | 403, .. } if self.refusals.contains_key(&account.id) => {
                 Cause::AccountRefused
