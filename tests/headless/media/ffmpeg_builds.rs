@@ -40,9 +40,12 @@ fn a_chosen_ffmpeg_is_kept_and_what_it_lacks_is_replaced_or_named() {
     let status = ask(&laptop, "get_ffmpeg", json!({}));
     assert_eq!((&status["path"], &status["encoder"]), (&json!(path), &Value::Null));
     assert!(ask(&laptop, "get_video_preview", video.clone()).as_str().unwrap().starts_with("data:video/webm"));
-    for (command, cause) in [("edit_video", "H.264 encoder"), ("get_video_frame", "lacks a codec")] {
+    for (command, cause, part) in
+        [("edit_video", "H.264 encoder", "ffmpeg.encoder"), ("get_video_frame", "lacks a codec", "ffmpeg.build")]
+    {
         let refused = laptop.call(command, video.clone()).unwrap_err();
         assert!(refused.code == "program_missing" && refused.message.contains(cause), "{refused:?}");
+        assert_eq!(refused.answer["path"], part);
     }
     ask(&laptop, "set_ffmpeg", json!({ "path": "" }));
     assert_eq!(ask(&laptop, "get_ffmpeg", json!({}))["path"], Value::Null);

@@ -15,6 +15,11 @@ fn a_key_connects_one_account_and_each_mistake_is_explained() {
     let with = |key: &str, value: &str| f.request_with("fields", json!({ "site": f.server.url, key: value }));
     f.fails("connect_plugin", with("api_key", ""), "valid value for “API key”");
     f.fails("connect_plugin", with("api_key", "another-key"), "didn’t accept this login");
+    // this field tells the window that the message is translated
+    for (key, problem) in [("", "invalid"), ("another-key", "failed")] {
+        let failure = f.app.call("connect_plugin", with("api_key", key)).unwrap_err();
+        assert_eq!(failure.answer["plugin"], problem);
+    }
     f.fails("connect_plugin", with("token", "another-key"), "only these fields: api_key");
     f.fails("connect_plugin", json!({ "plugin": "ghost" }), "isn’t installed");
     f.fails("start_connect", json!({ "network": "plugin:devto" }), "connect_plugin");

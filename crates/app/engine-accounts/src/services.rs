@@ -9,7 +9,7 @@ use domain::service::Service;
 use engine_core::adapters::parse_server;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
-use engine_core::errors::storage;
+use engine_core::errors::{bad_field, storage};
 use engine_core::sessions::NoSession;
 use networks::SignedIn;
 use networks::services::Channel;
@@ -24,7 +24,7 @@ pub async fn connected_channels(
     server: &str,
 ) -> Result<Vec<(Channel, SignedIn)>, ApiError> {
     let (server, accounts) = (parse_server(server)?, engine.accounts().await?);
-    let key_needed = || ApiError::new(Code::BadRequest, engine.texts().services.key_needed(service.name()));
+    let key_needed = || bad_field("key", engine.texts().services.key_needed(service.name()));
     let account = accounts.values().find(|account| {
         let is_there = server.as_ref().is_none_or(|server| account.server == server.origin());
         account.service() == Some(service) && account.can_publish() && is_there

@@ -183,6 +183,7 @@ pub struct ApiError {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub detail: Option<String>,
     /// The field of the request that is wrong, such as `draft.base.parts[0].text`, when the request does not fit its command.
+    /// For a problem with ffmpeg, the part that failed, such as `ffmpeg.encoder`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub path: Option<String>,
 }

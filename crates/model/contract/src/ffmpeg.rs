@@ -46,18 +46,26 @@ const INSTALL: &str = "Install a full build (Debian, Ubuntu: apt install ffmpeg;
     macOS: brew install ffmpeg-full; Windows: winget install Gyan.FFmpeg), or enter its path in Settings, under Advanced.";
 
 impl FfmpegProblem {
-    /// By its message, because [`ApiError`] can't gain a field.
     pub fn of(error: &ApiError) -> Option<Self> {
         [Self::NotFfmpeg, Self::NoEncoder, Self::Incomplete]
             .into_iter()
-            .find(|known| known.to_string() == error.message)
+            .find(|known| error.path.as_deref() == Some(known.path()))
+    }
+
+    /// The part that failed, as [`ApiError::path`] names it.
+    const fn path(self) -> &'static str {
+        match self {
+            Self::NotFfmpeg => "ffmpeg.path",
+            Self::NoEncoder => "ffmpeg.encoder",
+            Self::Incomplete => "ffmpeg.build",
+        }
     }
 }
 
 impl From<FfmpegProblem> for ApiError {
     fn from(problem: FfmpegProblem) -> Self {
         let code = if problem == FfmpegProblem::NotFfmpeg { Code::BadRequest } else { Code::ProgramMissing };
-        Self::new(code, problem.to_string())
+        Self { path: Some(problem.path().to_owned()), ..Self::new(code, problem.to_string()) }
     }
 }
 

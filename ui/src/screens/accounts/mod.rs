@@ -12,7 +12,7 @@ mod paste;
 mod picture;
 mod plugin;
 mod row;
-mod service;
+pub mod service;
 mod ways;
 
 use contract::accounts::{AccountView, PreviewAccountRemoval, RemoveAccount};

@@ -126,10 +126,8 @@ pub fn PluginForm(props: &FormProps) -> Html {
             if !plugin.guide.is_empty() { <ol class="app-guide sm">{ for plugin.guide.iter().map(|step| html! { <li>{ step }</li> }) }</ol> }
             if let Some(url) = &plugin.callback_url { <p class="sm text">{ t.callback_url(url) }</p> }
             <>{ for fields }</>
-            // the engine words the failures that name the plug-in
             if let Some(error) = &props.failure {
-                <Failed error={error.clone()} sentence={error.message.contains(name).then(|| AttrValue::from(error.message.clone()))} {busy}
-                    on_again={submit.clone()} on_leave={props.on_leave.clone()} />
+                <Failed error={error.clone()} {busy} on_again={submit.clone()} on_leave={props.on_leave.clone()} />
             }
             <p class="hint">{ t.login_is_private() }</p>
             <div class="row form-foot">

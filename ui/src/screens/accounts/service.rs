@@ -87,11 +87,23 @@ pub fn ServiceForm(props: &Props) -> Html {
     }
 }
 
-/// The engine words a service's own failures in the user's language.
+/// Whether a request to a service failed there or for lack of its key. The engine's message then says more than the code's usual text.
+pub fn is_service_failure(error: &ApiError) -> bool {
+    match error.code {
+        Code::WrongCredentials
+        | Code::RateLimited
+        | Code::AddressNotAllowed
+        | Code::Unreachable
+        | Code::NetworkRefused => true,
+        Code::BadRequest => error.path.as_deref() == Some("key"),
+        _ => false,
+    }
+}
+
 fn failure(error: Option<&ApiError>, on_again: &Callback<()>, form: &Props) -> Html {
     let Some(error) = error else { return Html::default() };
-    let names_service = error.message.contains(form.service.name()) || error.code == Code::BadRequest;
-    let sentence = names_service.then(|| AttrValue::from(error.message.clone()));
+    let is_worded = is_service_failure(error) || error.code == Code::BadRequest;
+    let sentence = is_worded.then(|| AttrValue::from(error.message.clone()));
     html! { <Failed error={error.clone()} {sentence} busy=false on_again={on_again.clone()} on_leave={form.onclose.reform(|()| Vec::new())} /> }
 }
 

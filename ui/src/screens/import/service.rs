@@ -17,6 +17,7 @@ use crate::backend::use_query;
 use crate::components::{Button, Dialog, Field, Icon, Look, Notice, NoticeTone, TextInput};
 use crate::frame::context::use_frame;
 use crate::platform;
+use crate::screens::accounts::service::is_service_failure;
 use crate::screens::export::progress::{Progress, stop};
 use crate::screens::team::use_attempt;
 
@@ -112,9 +113,8 @@ pub fn ServiceImport(props: &Props) -> Html {
             html! { <Button id={GO} look={Look::Go} {busy} onclick={list.reform(|_: MouseEvent| ())}>{ t.show_posts() }</Button> },
         )
     };
-    // the engine words a service's own failures in the user's language
     let failure = attempt.error().filter(|error| error.code != Code::Stopped).map(|error| {
-        html! { if error.message.contains(about.name) { { &error.message } } else { { texts.error(error) } } }
+        html! { if is_service_failure(error) { { &error.message } } else { { texts.error(error) } } }
     });
     let footer = html! {
         <>

@@ -36,6 +36,15 @@ fn german_says_what_is_wrong_with_an_input_too() {
 }
 
 #[test]
+fn an_ffmpeg_problem_is_translated_whatever_its_message_says() {
+    use contract::ffmpeg::FfmpegProblem::{Incomplete, NoEncoder, NotFfmpeg};
+    for problem in [NotFfmpeg, NoEncoder, Incomplete] {
+        let error = contract::ApiError { message: "Reworded.".to_owned(), ..problem.into() };
+        assert_eq!(german().error(&error), german().video_editor.ffmpeg_problem(problem));
+    }
+}
+
+#[test]
 fn german_sentences_agree_with_a_single_thing() {
     assert_eq!(german().team.leave_unsent(1), "1 Änderung kam nie beim Server an und geht verloren.");
     assert_eq!(german().team.leave_unsent(2), "2 Änderungen kamen nie beim Server an und gehen verloren.");

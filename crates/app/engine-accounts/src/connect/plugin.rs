@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use contract::accounts::{ComeBack, ConnectState};
 use contract::plugin_accounts::{ConnectPlugin, PluginFlow};
+use contract::plugins::PluginProblem;
 use contract::{ApiError, Code};
 use domain::account::SignIn;
 use domain::id::AccountId;
@@ -16,6 +17,7 @@ use engine_core::dispatch::{Call, handler};
 use engine_core::engine::{Engine, Shared};
 use engine_core::errors;
 use engine_core::network::plugins::{CALLBACK_PORT, sign_in_fields, uses_browser};
+use engine_core::plugins::refusal;
 use networks::plugin::{PluginAdapter, describe, own_account_id};
 use networks::{Adapter as _, ConnectError, SignedIn};
 use plugin_host::Connection;
@@ -50,7 +52,7 @@ async fn connect_plugin(call: &Call, command: ConnectPlugin) -> Result<PluginFlo
 }
 
 fn bad_request(sentence: String) -> ApiError {
-    ApiError::new(Code::BadRequest, sentence)
+    refusal(PluginProblem::Invalid, sentence)
 }
 
 fn values(
@@ -82,10 +84,10 @@ fn explain(engine: &Engine, error: &ConnectError, name: &str, fields: &[PluginFi
             let label = field.map_or(key.as_str(), |field| field.label.get(texts.language.code()));
             bad_request(t.bad_field(name, label)).with_detail(format!("fields.{key}"))
         }
-        ConnectError::WrongToken => ApiError::new(Code::WrongCredentials, t.wrong_login(name)),
-        ConnectError::NotAllowed { detail } => {
-            ApiError::new(Code::NetworkRefused, t.not_connected(name, detail.as_str()))
+        ConnectError::WrongToken => {
+            ApiError { code: Code::WrongCredentials, ..refusal(PluginProblem::Failed, t.wrong_login(name)) }
         }
+        ConnectError::NotAllowed { detail } => refusal(PluginProblem::Failed, t.not_connected(name, detail.as_str())),
         other => errors::connect(other),
     }
 }

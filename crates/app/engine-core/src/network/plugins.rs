@@ -1,8 +1,9 @@
 //! Plug-ins as networks: their adapters, and their entries in `list_networks`.
 
+use contract::ApiError;
 use contract::network::{Accepts, NetworkView, OptionView, SignInMethod};
 use contract::plugin_accounts::{ConnectPlugin, PluginSignIn};
-use contract::{ApiError, Code};
+use contract::plugins::PluginProblem;
 use domain::Mutation;
 use domain::account::{Account, Health, Limits, Profile};
 use domain::network::Network;
@@ -14,13 +15,14 @@ use plugin_host::Plugin;
 use plugin_host::sdk::manifest::{self, Auth, Delivery, Manifest, Text};
 
 use crate::engine::Engine;
+use crate::plugins::refusal;
 
 /// Of the OAuth callback URL, which some services compare exactly.
 pub const CALLBACK_PORT: u16 = 17_468;
 
 impl Engine {
     pub fn plugin_adapter(&self, plugin: &Plugin, network: Network) -> Result<PluginAdapter, ApiError> {
-        let unreachable = || ApiError::new(Code::Unreachable, self.texts().services.unreachable(network.name()));
+        let unreachable = || refusal(PluginProblem::Unreachable, self.texts().services.unreachable(network.name()));
         Ok(PluginAdapter::new(plugin, self.ports.networks.egress().ok_or_else(unreachable)?, network))
     }
 
