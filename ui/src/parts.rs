@@ -266,15 +266,15 @@ fn Dialogs(props: &DialogsProps) -> Html {
     } = props.clone();
     html! {
         <>
-            <ExportDialog open={export.is_open} onclose={export.close} />
-            <EverythingDialog open={everything.is_open} onclose={everything.close} />
-            <SeriesDialog open={series.is_open} onclose={series.close} />
-            <TrashDialog open={trash.is_open} onclose={trash.close} />
+            if export.is_open { <ExportDialog onclose={export.close} /> }
+            if everything.is_open { <EverythingDialog onclose={everything.close} /> }
+            if series.is_open { <SeriesDialog onclose={series.close} /> }
+            if trash.is_open { <TrashDialog onclose={trash.close} /> }
             <QueuesDialog open={queues.is_open} onclose={queues.close} />
-            <SnippetsDialog open={snippets.is_open} onclose={snippets.close} />
+            if snippets.is_open { <SnippetsDialog onclose={snippets.close} /> }
             <TemplateFinder open={template.is_open} onclose={template.close} onmanage={snippets.open} />
-            <ImportDialog open={import.is_open} onclose={import.close} />
-            <SyncDialog open={sync.is_open} onclose={sync.close} />
+            if import.is_open { <ImportDialog onclose={import.close} /> }
+            if sync.is_open { <SyncDialog onclose={sync.close} /> }
             if campaigns.is_open { <screens::campaigns::CampaignsDialog onclose={campaigns.close} /> }
             if contacts.is_open { <ContactsDialog onclose={contacts.close} /> }
             if repost.is_open { <screens::reposts::RepostDialog onclose={repost.close} /> }

@@ -72,7 +72,7 @@ pub use error_panel::ErrorPanel;
 pub use field::{Field, Select, TextArea, TextInput};
 pub use filter_menu::FilterMenu;
 pub use finder::{Finder, Found, Group};
-pub use form_dialog::{FormDialog, lines};
+pub use form_dialog::{FormDialog, lines, save_keys};
 pub use icon::{Glyph, Icon};
 pub use job_log::JobLogDialog;
 pub use keys::Keys;

@@ -8,7 +8,7 @@ pub use ui_state::screens::calendar::entry_form::Form;
 use yew::prelude::*;
 
 use crate::components::{
-    Button, DateField, Dialog, Field, Icon, Look, OwnerMenu, Segmented, Swatches, TextArea, TextInput,
+    Button, DateField, Dialog, Field, Icon, Look, OwnerMenu, Segmented, Swatches, TextArea, TextInput, save_keys,
 };
 use crate::frame::context::{Undoable, use_frame};
 
@@ -75,18 +75,7 @@ pub fn EntryForm(props: &EntryFormProps) -> Html {
             onclose.emit(());
         })
     });
-    let onkeydown = {
-        let save = save.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if (event.ctrl_key() || event.meta_key())
-                && matches!(crate::platform::press(&event).printed(false), "Enter" | "s" | "S")
-            {
-                event.prevent_default();
-                event.stop_propagation();
-                save.emit(());
-            }
-        })
-    };
+    let onkeydown = save_keys(save.clone());
     let kinds = EntryKind::ALL.into_iter().map(|kind| (kind.wire().into(), t.entry_kind(kind).into()));
     let on_kind = {
         let (form, now) = (form.setter(), now.clone());

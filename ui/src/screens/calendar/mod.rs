@@ -473,10 +473,10 @@ pub fn CalendarScreen() -> Html {
             { ideas.dialog }
             if let Some(post) = *deleting { <DeleteDialog {post} onclose={delete.reform(|_: bool| None)} /> }
             if let Some(post) = *reposting { <RepostDialog {post} onclose={repost.reform(|()| None)} /> }
-            <TrashDialog open={*trash} onclose={show_trash.reform(|()| false)} />
+            if *trash { <TrashDialog onclose={show_trash.reform(|()| false)} /> }
             if let Some(many) = moving { <MoveDialog open=true {many} onclose={close_bulk.clone()} /> }
             if let Some((kind, many)) = (*bulk).clone().filter(|(kind, _)| *kind != Bulk::Move) { <BulkDialog {kind} {many} onclose={close_bulk} /> }
-            if *series { <SeriesDialog open=true onclose={let series = series.setter(); Callback::from(move |()| series.set(false))} /> }
+            if *series { <SeriesDialog onclose={let series = series.setter(); Callback::from(move |()| series.set(false))} /> }
             if writing.is_some() { <EntryForm {owners} start={(*writing).clone()} onclose={let writing = writing.setter(); Callback::from(move |()| writing.set(None))} /> }
             if let Some(start) = (*campaign).clone() { <CampaignForm {start} onclose={edit_campaign.reform(|()| None)} /> }
             if let Some(entry) = (*date).clone() { <DateNote {entry} onclose={date.setter().to_callback().reform(|()| None)} /> }

@@ -142,7 +142,7 @@ pub fn Inserts(props: &Props) -> Html {
             <SnippetFinder persona={props.persona} onchoose={put} onmanage={show(Open::Manage)} onclose={close} />
         },
         Open::Emoji => html! { <EmojiFinder onchoose={emoji} onclose={close} /> },
-        Open::Manage => html! { <SnippetsDialog open=true onclose={close} /> },
+        Open::Manage => html! { <SnippetsDialog onclose={close} /> },
         Open::Template(start) => html! { <SnippetForm {start} onback={close} /> },
     }
 }

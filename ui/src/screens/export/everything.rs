@@ -14,16 +14,6 @@ use crate::frame::context::use_frame;
 
 #[component]
 pub fn EverythingDialog(props: &Props) -> Html {
-    html! { if props.open { <Open onclose={props.onclose.clone()} /> } }
-}
-
-#[derive(Properties, PartialEq)]
-struct OpenProps {
-    onclose: Callback<()>,
-}
-
-#[component]
-fn Open(props: &OpenProps) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.export;
     let shown = use_state_eq(|| false);

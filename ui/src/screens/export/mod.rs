@@ -18,13 +18,7 @@ use crate::frame::context::use_frame;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub open: bool,
     pub onclose: Callback<()>,
-}
-
-#[component]
-pub fn ExportDialog(props: &Props) -> Html {
-    html! { if props.open { <Open onclose={props.onclose.clone()} /> } }
 }
 
 /// Which posts.
@@ -60,13 +54,8 @@ fn statuses(which: Which) -> Vec<PostStatus> {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct OpenProps {
-    onclose: Callback<()>,
-}
-
 #[component]
-fn Open(props: &OpenProps) -> Html {
+pub fn ExportDialog(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.export;
     let format = use_state_eq(|| ExportFormat::Table);

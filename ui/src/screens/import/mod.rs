@@ -33,7 +33,6 @@ use crate::screens::export::progress::{Progress, stop};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub open: bool,
     pub onclose: Callback<()>,
 }
 
@@ -50,16 +49,6 @@ struct Wish {
 
 #[component]
 pub fn ImportDialog(props: &Props) -> Html {
-    html! { if props.open { <Open onclose={props.onclose.clone()} /> } }
-}
-
-#[derive(Properties, PartialEq)]
-struct OpenProps {
-    onclose: Callback<()>,
-}
-
-#[component]
-fn Open(props: &OpenProps) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.import;
     let clock = use_clock();

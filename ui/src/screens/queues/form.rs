@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::{SlotRows, gone};
 use crate::backend::use_query;
-use crate::components::{AccountChip, Button, Dialog, Field, Icon, Look, Select, TextInput, ZonePicker, pick_chip};
+use crate::components::{AccountChip, Button, Field, FormDialog, Icon, Select, TextInput, ZonePicker, pick_chip};
 use crate::frame::context::use_frame;
 use crate::frame::persona::use_persona;
 use crate::screens::insights::FillWithBestTimes;
@@ -57,18 +57,6 @@ pub fn QueueForm(props: &Props) -> Html {
                 toaster.run_then(SaveQueue { queue: form.queue, text, base: base.clone() }, said, settled);
             }
             Err(_) => tried.set(true),
-        })
-    };
-    let onkeydown = {
-        let save = save.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if (event.ctrl_key() || event.meta_key())
-                && matches!(crate::platform::press(&event).printed(false), "Enter" | "s" | "S")
-            {
-                event.prevent_default();
-                event.stop_propagation();
-                save.emit(());
-            }
         })
     };
     let name_fault = match fault {
@@ -132,40 +120,32 @@ pub fn QueueForm(props: &Props) -> Html {
     }));
     let on_best_times = on_rows.reform(|slots: Vec<Slot>| slots.into_iter().map(Row::of).collect());
     let title = if form.queue.is_some() { t.edit_title(&props.start.name) } else { t.new_title().to_owned() };
-    let footer = html! {
-        <>
-            <Button look={Look::Quiet} onclick={props.onback.reform(|_: MouseEvent| ())}>{ texts.frame.cancel() }</Button>
-            <Button id="save-queue" look={Look::Go} onclick={save.reform(|_: MouseEvent| ())}>{ t.save() }</Button>
-        </>
-    };
     html! {
-        <Dialog open=true {title} wide=true sticky={*form != start} onclose={props.onback.clone()} {footer}>
-            <div class="stack queue-form" {onkeydown}>
-                <Field id="queue-name" label={t.name()} error={name_fault.clone()}>
-                    <TextInput id="queue-name" value={form.name.clone()} oninput={on_name} placeholder={t.name_example()} autofocus=true wrong={name_fault.is_some()} />
-                </Field>
-                <div class="field">
-                    <span class="label">{ t.times() }</span>
-                    <SlotRows rows={form.rows.clone()} {fault} onchange={on_rows} />
-                    <div class="row wrap">
-                        <Button icon={Icon::Plus} onclick={add_time.reform(|_: MouseEvent| ())}>{ t.add_time() }</Button>
-                        <FillWithBestTimes persona={form.persona} accounts={form.accounts.clone()} zone={form.zone.clone()} onfill={on_best_times} />
-                    </div>
+        <FormDialog {title} save_id="save-queue" save_label={t.save()} changed={*form != start} onsave={save} onclose={props.onback.clone()}>
+            <Field id="queue-name" label={t.name()} error={name_fault.clone()}>
+                <TextInput id="queue-name" value={form.name.clone()} oninput={on_name} placeholder={t.name_example()} autofocus=true wrong={name_fault.is_some()} />
+            </Field>
+            <div class="field">
+                <span class="label">{ t.times() }</span>
+                <SlotRows rows={form.rows.clone()} {fault} onchange={on_rows} />
+                <div class="row wrap">
+                    <Button icon={Icon::Plus} onclick={add_time.reform(|_: MouseEvent| ())}>{ t.add_time() }</Button>
+                    <FillWithBestTimes persona={form.persona} accounts={form.accounts.clone()} zone={form.zone.clone()} onfill={on_best_times} />
                 </div>
-                <Field id="queue-zone" label={t.zone()}>
-                    <ZonePicker id="queue-zone" value={form.zone.clone()} onchange={on_zone} own={Some(clock.zone_name.clone())} />
-                </Field>
-                <Field id="queue-persona" label={t.persona()}>
-                    <Select id="queue-persona" options={std::iter::once(nobody).chain(named).chain(removed).collect::<Vec<_>>()} value={form.persona.map(|id| id.to_string()).unwrap_or_default()} onchange={on_persona} />
-                </Field>
-                if accounts.as_ref().is_some_and(|list| !list.is_empty() || !form.accounts.is_empty()) {
-                    <div class="field">
-                        <span class="label" id="queue-accounts">{ t.accounts() }</span>
-                        <div class="acc" role="group" aria-labelledby="queue-accounts">{ for chips }{ for gone }</div>
-                        <p class="hint">{ t.accounts_hint() }</p>
-                    </div>
-                }
             </div>
-        </Dialog>
+            <Field id="queue-zone" label={t.zone()}>
+                <ZonePicker id="queue-zone" value={form.zone.clone()} onchange={on_zone} own={Some(clock.zone_name.clone())} />
+            </Field>
+            <Field id="queue-persona" label={t.persona()}>
+                <Select id="queue-persona" options={std::iter::once(nobody).chain(named).chain(removed).collect::<Vec<_>>()} value={form.persona.map(|id| id.to_string()).unwrap_or_default()} onchange={on_persona} />
+            </Field>
+            if accounts.as_ref().is_some_and(|list| !list.is_empty() || !form.accounts.is_empty()) {
+                <div class="field">
+                    <span class="label" id="queue-accounts">{ t.accounts() }</span>
+                    <div class="acc" role="group" aria-labelledby="queue-accounts">{ for chips }{ for gone }</div>
+                    <p class="hint">{ t.accounts_hint() }</p>
+                </div>
+            }
+        </FormDialog>
     }
 }

@@ -12,22 +12,11 @@ use crate::state::time;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub open: bool,
     pub onclose: Callback<()>,
 }
 
 #[component]
 pub fn SeriesDialog(props: &Props) -> Html {
-    html! { if props.open { <Open onclose={props.onclose.clone()} /> } }
-}
-
-#[derive(Properties, PartialEq)]
-struct OpenProps {
-    onclose: Callback<()>,
-}
-
-#[component]
-fn Open(props: &OpenProps) -> Html {
     let (texts, _, _) = use_frame();
     let t = &texts.series;
     let all = use_query(ListSeries {});

@@ -51,17 +51,17 @@ pub fn Data() -> Html {
             <div class="setting across">
                 <div class="grow"><span class="label">{ t.import.setting() }</span><p class="hint">{ t.import.setting_hint() }</p></div>
                 <Button id="import" icon={Icon::Folder} onclick={let importing = importing.setter(); move |_: MouseEvent| importing.set(true)}>{ t.import.choose() }</Button>
-                <ImportDialog open={*importing} onclose={let importing = importing.setter(); Callback::from(move |()| importing.set(false))} />
+                if *importing { <ImportDialog onclose={let importing = importing.setter(); Callback::from(move |()| importing.set(false))} /> }
             </div>
             <div class="setting across">
                 <div class="grow"><span class="label">{ t.export.setting() }</span><p class="hint">{ t.export.setting_hint() }</p></div>
                 <Button id="export" icon={Icon::Download} onclick={let exporting = exporting.setter(); move |_: MouseEvent| exporting.set(true)}>{ t.export.title() }</Button>
-                <ExportDialog open={*exporting} onclose={let exporting = exporting.setter(); Callback::from(move |()| exporting.set(false))} />
+                if *exporting { <ExportDialog onclose={let exporting = exporting.setter(); Callback::from(move |()| exporting.set(false))} /> }
             </div>
             <div class="setting across">
                 <div class="grow"><span class="label">{ words.export() }</span><p class="hint">{ words.export_summary() }</p></div>
                 <Button icon={Icon::Download} onclick={let everything = everything.setter(); move |_: MouseEvent| everything.set(true)}>{ words.export_do() }</Button>
-                <EverythingDialog open={*everything} onclose={let everything = everything.setter(); Callback::from(move |()| everything.set(false))} />
+                if *everything { <EverythingDialog onclose={let everything = everything.setter(); Callback::from(move |()| everything.set(false))} /> }
             </div>
         </>
     }

@@ -4,7 +4,7 @@ use domain::snippet::SnippetKind;
 use yew::prelude::*;
 
 use crate::backend::use_query;
-use crate::components::{Button, Dialog, Field, Look, Segmented, Select, TextArea, TextInput};
+use crate::components::{Field, FormDialog, Segmented, Select, TextArea, TextInput};
 use crate::frame::context::use_frame;
 use crate::frame::persona::use_persona;
 use crate::state::snippets::{Fault, Form};
@@ -53,18 +53,6 @@ pub fn SnippetForm(props: &Props) -> Html {
             Err(_) => tried.set(true),
         })
     };
-    let onkeydown = {
-        let save = save.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if (event.ctrl_key() || event.meta_key())
-                && matches!(crate::platform::press(&event).printed(false), "Enter" | "s" | "S")
-            {
-                event.prevent_default();
-                event.stop_propagation();
-                save.emit(());
-            }
-        })
-    };
     let write = |set: fn(&mut Form, String)| {
         let form = form.clone();
         Callback::from(move |text: String| {
@@ -95,30 +83,22 @@ pub fn SnippetForm(props: &Props) -> Html {
     let named = named.map(|view| (view.persona.id.to_string().into(), view.persona.text.name.clone().into()));
     let personas: Vec<(AttrValue, AttrValue)> = std::iter::once(nobody).chain(named).collect();
     let title = if form.snippet.is_some() { t.edit_title(&props.start.name) } else { t.new_title().to_owned() };
-    let footer = html! {
-        <>
-            <Button look={Look::Quiet} onclick={props.onback.reform(|_: MouseEvent| ())}>{ texts.frame.cancel() }</Button>
-            <Button id="save-snippet" look={Look::Go} onclick={save.reform(|_: MouseEvent| ())}>{ t.save() }</Button>
-        </>
-    };
     html! {
-        <Dialog open=true {title} wide=true sticky={*form != start} onclose={props.onback.clone()} {footer}>
-            <div class="stack queue-form" {onkeydown}>
-                <div class="field">
-                    <Segmented label={t.kind_label()} options={kinds} value={key(form.kind)} onchange={on_kind.reform(|key: AttrValue| key.to_string())} />
-                    <p class="hint">{ t.kind_is(form.kind) }</p>
-                </div>
-                <Field id="snippet-name" label={t.name()} error={name_fault.clone()}>
-                    <TextInput id="snippet-name" value={form.name.clone()} oninput={write(|form, name| form.name = name)} placeholder={t.name_example()} autofocus=true wrong={name_fault.is_some()} />
-                </Field>
-                <Field id="snippet-text" label={t.text()} hint={t.text_hint(form.kind)} error={text_fault.clone()}>
-                    <TextArea id="snippet-text" rows={if form.kind == SnippetKind::Template { 8 } else { 3 }} value={form.text.clone()} oninput={write(|form, text| form.text = text)}
-                        placeholder={t.text_example(form.kind)} wrong={text_fault.is_some()} onpaste={Callback::from(|event: Event| drop(crate::screens::compose::paste(&event)))} />
-                </Field>
-                <Field id="snippet-persona" label={t.persona()} hint={t.persona_hint(form.kind)}>
-                    <Select id="snippet-persona" options={personas} value={form.persona.map(|id| id.to_string()).unwrap_or_default()} onchange={on_persona.reform(|id: AttrValue| id.to_string())} />
-                </Field>
+        <FormDialog {title} save_id="save-snippet" save_label={t.save()} changed={*form != start} onsave={save} onclose={props.onback.clone()}>
+            <div class="field">
+                <Segmented label={t.kind_label()} options={kinds} value={key(form.kind)} onchange={on_kind.reform(|key: AttrValue| key.to_string())} />
+                <p class="hint">{ t.kind_is(form.kind) }</p>
             </div>
-        </Dialog>
+            <Field id="snippet-name" label={t.name()} error={name_fault.clone()}>
+                <TextInput id="snippet-name" value={form.name.clone()} oninput={write(|form, name| form.name = name)} placeholder={t.name_example()} autofocus=true wrong={name_fault.is_some()} />
+            </Field>
+            <Field id="snippet-text" label={t.text()} hint={t.text_hint(form.kind)} error={text_fault.clone()}>
+                <TextArea id="snippet-text" rows={if form.kind == SnippetKind::Template { 8 } else { 3 }} value={form.text.clone()} oninput={write(|form, text| form.text = text)}
+                    placeholder={t.text_example(form.kind)} wrong={text_fault.is_some()} onpaste={Callback::from(|event: Event| drop(crate::screens::compose::paste(&event)))} />
+            </Field>
+            <Field id="snippet-persona" label={t.persona()} hint={t.persona_hint(form.kind)}>
+                <Select id="snippet-persona" options={personas} value={form.persona.map(|id| id.to_string()).unwrap_or_default()} onchange={on_persona.reform(|id: AttrValue| id.to_string())} />
+            </Field>
+        </FormDialog>
     }
 }

@@ -23,22 +23,11 @@ const FILTERED_FROM: usize = 6;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub open: bool,
     pub onclose: Callback<()>,
 }
 
 #[component]
 pub fn SnippetsDialog(props: &Props) -> Html {
-    html! { if props.open { <Open onclose={props.onclose.clone()} /> } }
-}
-
-#[derive(Properties, PartialEq)]
-struct OpenProps {
-    onclose: Callback<()>,
-}
-
-#[component]
-fn Open(props: &OpenProps) -> Html {
     let (texts, _, _) = use_frame();
     let t = &texts.snippets;
     let all = use_query(ListSnippets {});

@@ -15,22 +15,11 @@ use crate::route::Route;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub open: bool,
     pub onclose: Callback<()>,
 }
 
 #[component]
 pub fn SyncDialog(props: &Props) -> Html {
-    html! { if props.open { <Open onclose={props.onclose.clone()} /> } }
-}
-
-#[derive(Properties, PartialEq)]
-struct OpenProps {
-    onclose: Callback<()>,
-}
-
-#[component]
-fn Open(props: &OpenProps) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.team;
     let team = use_query_if(Some(GetTeam {}));

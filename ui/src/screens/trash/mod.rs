@@ -41,17 +41,11 @@ fn places(texts: &Texts, confirmed: fn(&TrashTexts, &str) -> String, live: &[Liv
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub open: bool,
     pub onclose: Callback<()>,
 }
 
 #[component]
 pub fn TrashDialog(props: &Props) -> Html {
-    html! { if props.open { <Open open=true onclose={props.onclose.clone()} /> } }
-}
-
-#[component]
-fn Open(props: &Props) -> Html {
     let (texts, ..) = use_frame();
     let t = &texts.trash;
     let text = use_state_eq(String::new);
