@@ -133,7 +133,7 @@ fn pause_until(response: &Response, now: Timestamp) -> Option<Timestamp> {
 }
 
 pub(crate) fn json(response: &Response) -> Result<Value, CallError> {
-    response.json().map_err(|error| CallError::NoAnswer { detail: Detail::from(&error) })
+    wire::read(response)
 }
 
 pub(crate) fn unexpected(what: &str) -> CallError {

@@ -7,6 +7,7 @@ use egress::{EgressError, Response};
 use jiff::fmt::rfc2822::DateTimeParser;
 use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 
 use crate::error::{CallError, ConnectError, Detail};
 use crate::server::Server;
@@ -21,6 +22,11 @@ pub(crate) const fn upload_timeout(bytes: usize) -> Duration {
 #[expect(clippy::disallowed_methods, reason = "a pause between two questions to a server, not a point in time")]
 pub(crate) async fn pause_for(pause: Duration) {
     tokio::time::sleep(pause).await;
+}
+
+/// Parses a JSON body. One that doesn't have the expected shape counts as no answer.
+pub(crate) fn read<T: DeserializeOwned>(response: &Response) -> Result<T, CallError> {
+    response.json().map_err(|error| CallError::NoAnswer { detail: Detail::from(&error) })
 }
 
 /// An error in the network's own words: the JSON object with `error` that all of them use.

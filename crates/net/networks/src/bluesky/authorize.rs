@@ -9,7 +9,7 @@ use serde::Deserialize;
 use url::{Host, Url};
 
 use super::Bluesky;
-use super::identity::{Identity, read, refused_by};
+use super::identity::{Identity, refused_by};
 use super::password::not_bluesky;
 use super::scope;
 use super::stored::{Grant, Stored, Tokens};
@@ -117,7 +117,7 @@ impl Bluesky {
         let response = self.egress.send(request).await.map_err(|error| refused_by(&issuer, error.into()))?;
         wire::judge(&response, now, &[]).call().map_err(|error| refused_by(&issuer, error))?;
         let server: AuthorizationServer =
-            read(&response).map_err(|_| not_bluesky(&issuer, wire::detail(&response, &[])))?;
+            wire::read(&response).map_err(|_| not_bluesky(&issuer, wire::detail(&response, &[])))?;
         if server.issuer != issuer.origin() {
             return Err(ConnectError::NotOurAnswer { reason: "issuer" });
         }
@@ -149,7 +149,7 @@ impl Bluesky {
         }
         wire::judge(&response, now, &[]).call().map_err(|error| refused_by(resource, error))?;
         let other = || not_bluesky(resource, wire::detail(&response, &[]));
-        let metadata: ProtectedResource = read(&response).map_err(|_| other())?;
+        let metadata: ProtectedResource = wire::read(&response).map_err(|_| other())?;
         if metadata.resource.trim_end_matches('/') != resource.origin() {
             return Err(ConnectError::NotOurAnswer { reason: "resource" });
         }
@@ -181,7 +181,7 @@ impl Bluesky {
         }
         let response = self.post_form(flow, endpoint, &form, start.now).await?;
         match wire::judge(&response, start.now, &[]) {
-            Verdict::Success => match read::<Answer>(&response) {
+            Verdict::Success => match wire::read::<Answer>(&response) {
                 Ok(answer) => Ok(Pushed::RequestUri(answer.request_uri)),
                 Err(error) => Err(refused_by(&asked(endpoint, &self.config.default_server), error)),
             },

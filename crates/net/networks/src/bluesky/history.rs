@@ -28,7 +28,7 @@ impl Bluesky {
             let request = request.query("repo", &stored.did).query("collection", COLLECTION).query("limit", "100");
             let response = self.egress.send(cursor.iter().fold(request, |get, at| get.query("cursor", at))).await?;
             wire::judge(&response, now, &[]).call()?;
-            let page: Value = super::identity::read(&response)?;
+            let page: Value = wire::read(&response)?;
             let records = page.get("records").and_then(Value::as_array).ok_or_else(|| unexpected("records"))?;
             let before = posts.len();
             posts.extend(

@@ -1,15 +1,14 @@
 //! From a name to the server that keeps the account: handle, DID, PDS (atproto.com/specs/did and handle, read 2026-11).
 
-use egress::{Request, Response};
+use egress::Request;
 use jiff::Timestamp;
 use serde::Deserialize;
-use serde::de::DeserializeOwned;
 use url::Url;
 
 use super::Bluesky;
 use crate::error::{CallError, ConnectError, Detail};
 use crate::server::Server;
-use crate::wire::{self, Verdict};
+use crate::wire::{self, Verdict, read};
 use domain::text::handle::{is_valid_did, normalize_handle};
 
 /// Whom a name means.
@@ -156,11 +155,6 @@ impl Bluesky {
 
 fn nobody(status: u16, did: &str) -> CallError {
     CallError::Refused { status, detail: Detail::new(&format!("{did} names no account"), &[]) }
-}
-
-/// The body as the expected shape.
-pub(super) fn read<T: DeserializeOwned>(response: &Response) -> Result<T, CallError> {
-    response.json().map_err(|error| CallError::NoAnswer { detail: Detail::from(&error) })
 }
 
 /// A failed call to `server`, while an account is being connected.

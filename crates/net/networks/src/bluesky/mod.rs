@@ -43,6 +43,7 @@ use crate::link::{LinkError, PostLink};
 use crate::oauth::dpop::Nonces;
 use crate::reader::Fields as _;
 use crate::server::Server;
+use crate::wire;
 
 /// What differs between the public network, which is the default, and a test or a company's own one.
 #[derive(Debug, Clone)]
@@ -131,7 +132,7 @@ impl Bluesky {
             return Err(CallError::Refused { status: response.status, detail });
         }
         xrpc::judge(&response, now, stored).call()?;
-        let answer: Answer = identity::read(&response)?;
+        let answer: Answer = wire::read(&response)?;
         if answer.did != stored.did {
             return Err(CallError::SignInRefused);
         }
@@ -239,7 +240,7 @@ impl Adapter for Bluesky {
     async fn avatar(&self, credential: &Credential, now: Timestamp) -> Result<Option<Vec<u8>>, CallError> {
         let stored = Stored::read(credential)?;
         let response = self.egress.send(profile_record(&stored)).await?;
-        let record: serde_json::Value = identity::read(&response)?;
+        let record: serde_json::Value = wire::read(&response)?;
         if !response.is_success() && record.text("/error") != Some("RecordNotFound") {
             return Err(CallError::NoAnswer { detail: Detail::new(&format!("status {}", response.status), &[]) });
         }

@@ -8,7 +8,7 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::Bluesky;
-use super::identity::{self, refused_by};
+use super::identity::refused_by;
 use super::stored::{self, Stored, Tokens};
 use crate::adapter::SignedIn;
 use crate::credential::Secret;
@@ -82,7 +82,7 @@ impl Bluesky {
         let code = wire::platform_error(&response).map(|error| error.code).unwrap_or_default();
         let detail = || wire::detail(&response, &[password]);
         match wire::judge(&response, now, &[password]) {
-            Verdict::Success => identity::read(&response).map_err(|_| not_bluesky(server, detail())),
+            Verdict::Success => wire::read(&response).map_err(|_| not_bluesky(server, detail())),
             Verdict::RateLimited { until } => Err(ConnectError::RateLimited { until }),
             Verdict::SignInRefused if code == "AuthFactorTokenRequired" => Err(ConnectError::SecondStepNeeded),
             Verdict::SignInRefused if code == "AccountTakedown" => {
@@ -105,7 +105,7 @@ impl Bluesky {
         let sent = self.egress.send(request.bearer(stored.refresh.expose())).await;
         let response = sent.map_err(|error| RefreshError::Temporary { detail: Detail::from(&error) })?;
         match super::xrpc::judge(&response, now, &stored) {
-            Verdict::Success => match identity::read::<Session>(&response) {
+            Verdict::Success => match wire::read::<Session>(&response) {
                 Ok(session) if session.did == stored.did => Ok(stored.renewed(session.tokens(), now)),
                 Ok(_) | Err(_) => {
                     Err(RefreshError::Temporary { detail: Detail::new("an answer of another shape", &[]) })

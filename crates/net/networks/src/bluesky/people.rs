@@ -6,9 +6,10 @@ use jiff::Timestamp;
 use serde::Deserialize;
 
 use super::stored::Stored;
-use super::{Bluesky, identity, xrpc};
+use super::{Bluesky, xrpc};
 use crate::adapter::Person;
 use crate::error::CallError;
+use crate::wire;
 
 const LIMIT: usize = 8;
 
@@ -45,7 +46,7 @@ impl Bluesky {
         let url = xrpc::method(&stored.pds, "app.bsky.actor.searchActorsTypeahead", &query)?;
         let response = self.send_as(stored, ("GET", &url), Request::get(&url), now).await?;
         xrpc::judge(&response, now, stored).call()?;
-        let answer: Answer = identity::read(&response)?;
+        let answer: Answer = wire::read(&response)?;
         let person = |actor: Actor| {
             let handle = normalize_handle(&actor.handle).filter(|handle| handle != "handle.invalid")?;
             Some(Person { handle, name: actor.display_name.chars().take(640).collect() })

@@ -154,7 +154,7 @@ impl Bluesky {
             return Err(LinkError::NotFound);
         }
         wire::judge(&response, now, &[]).call()?;
-        let found: serde_json::Value = super::identity::read(&response)?;
+        let found: serde_json::Value = wire::read(&response)?;
         let since = plus(sent_at, wire::server_ahead_s(&response, now).unwrap_or(0) - 60);
         if let Ok(sent) = serde_json::from_str::<serde_json::Value>(request)
             && sent.text("/rkey") != Some(rkey)
@@ -181,7 +181,7 @@ impl Bluesky {
         let request = Request::get(stored.pds.at("/xrpc/com.atproto.sync.getLatestCommit")).query("did", &stored.did);
         let response = self.egress.send(request).await?;
         wire::judge(&response, now, &[]).call()?;
-        let commit: Commit = super::identity::read(&response)?;
+        let commit: Commit = wire::read(&response)?;
         let changed = tid::parse(&commit.rev).and_then(|(micros, _)| i64::try_from(micros).ok());
         let unchanged = changed.is_some_and(|micros| micros < ticket.as_microsecond());
         Ok(if unchanged { Lookup::Absent } else { Lookup::MaybeDeleted })
@@ -206,7 +206,7 @@ impl Bluesky {
         xrpc::judge(&response, now, stored).call()?;
         // a captive portal answers 200 too, but not with JSON
         if !response.body.is_empty() {
-            super::identity::read::<serde_json::Map<_, _>>(&response)?;
+            wire::read::<serde_json::Map<_, _>>(&response)?;
         }
         Ok(())
     }

@@ -12,7 +12,6 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::Bluesky;
-use super::identity::read;
 use super::mentions::Mentioned;
 use super::stored::Stored;
 use super::{quote, threadgate, xrpc};
@@ -85,7 +84,7 @@ impl Bluesky {
         let request = Request::post(&url).body("text/vtt", domain::captions::to_vtt(captions.srt).into_bytes());
         let response = self.send_as(stored, ("POST", &url), request, now).await?;
         xrpc::judge_optional(&response, now, stored).call()?;
-        Ok(json!({ "lang": captions.language, "file": read::<Uploaded>(&response)?.blob }))
+        Ok(json!({ "lang": captions.language, "file": wire::read::<Uploaded>(&response)?.blob }))
     }
 
     /// Uploads one image or video; the server names it by its content, so a second upload is the same blob. A video is worked on
@@ -104,7 +103,7 @@ impl Bluesky {
             return Err(PrepareError::BreaksRules { sentence: sentence.to_owned() });
         }
         xrpc::judge(&response, now, stored).call()?;
-        let answer: Uploaded = read(&response)?;
+        let answer: Uploaded = wire::read(&response)?;
         let aspect = json!({ "width": image.width.max(1), "height": image.height.max(1) });
         Ok(match image.kind.is_video() {
             true => json!({ "alt": image.alt, "video": answer.blob, "aspectRatio": aspect }),

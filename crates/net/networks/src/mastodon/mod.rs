@@ -25,16 +25,15 @@ use domain::network::Network;
 use egress::{Egress, Request, Response};
 use jiff::Timestamp;
 use serde::Deserialize;
-use serde::de::DeserializeOwned;
 
 use self::media::escaped;
 use self::stored::Stored;
 use crate::adapter::{Adapter, Callback, Checked, OAuthPending, OAuthStart, Person, PrepareInput, SignedIn};
 use crate::credential::Credential;
-use crate::error::{CallError, ConnectError, Detail, PrepareError, RefreshError, TakeDownError};
+use crate::error::{CallError, ConnectError, PrepareError, RefreshError, TakeDownError};
 use crate::inspection::{Inspection, Revokes};
 use crate::link::{LinkError, PostLink};
-use crate::wire::{self, Verdict};
+use crate::wire::{self, Verdict, read};
 
 /// The name under which this program registers; servers show it below posts, and posts are recognised by it.
 const APP_NAME: &str = "Sendoff";
@@ -91,11 +90,6 @@ fn judge(response: &Response, now: Timestamp, stored: &Stored) -> Verdict {
         return Verdict::SignInRefused;
     }
     wire::judge(response, now, &stored.secrets())
-}
-
-/// The body as the expected shape.
-fn read<T: DeserializeOwned>(response: &Response) -> Result<T, CallError> {
-    response.json().map_err(|error| CallError::NoAnswer { detail: Detail::from(&error) })
 }
 
 #[boxed::async_impl]

@@ -181,7 +181,7 @@ impl X {
                 request = request.query(name, value);
             }
             let response = self.call(stored, request, now).await?;
-            let page: Page = response.json().map_err(|error| CallError::NoAnswer { detail: Detail::from(&error) })?;
+            let page: Page = wire::read(&response)?;
             let since = plus(sent_at, wire::server_ahead_s(&response, now).unwrap_or(0) - BEFORE_S);
             let is_older = |post: &Post| post.created_at.is_some_and(|at| at < since);
             let complete = page.data.iter().any(is_older) || page.meta.next_token.is_none();

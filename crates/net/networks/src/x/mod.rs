@@ -26,6 +26,7 @@ use crate::error::{CallError, ConnectError, Detail, PrepareError, RefreshError, 
 use crate::extras::Captions;
 use crate::inspection::{AppMode, Inspection, Permissions};
 use crate::link::{LinkError, PostLink};
+use crate::wire;
 
 /// Where people read profiles and posts.
 const WEB: &str = "https://x.com";
@@ -96,8 +97,8 @@ fn data<T: DeserializeOwned>(response: &Response) -> Result<T, CallError> {
     struct Envelope<T> {
         data: T,
     }
-    let envelope = response.json::<Envelope<T>>();
-    envelope.map(|envelope| envelope.data).map_err(|error| CallError::NoAnswer { detail: Detail::from(&error) })
+    let envelope: Envelope<T> = wire::read(response)?;
+    Ok(envelope.data)
 }
 
 #[boxed::async_impl]
