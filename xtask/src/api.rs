@@ -38,6 +38,7 @@ const NOT_OFFERED: &[&str] = &[
     "contract::notes",
     "*::clearance",
     "domain::release",
+    "domain::text::ellipsis",
     "domain::document::client_guests",
     "domain::document::client_lifts",
     "domain::document::client_rejections",

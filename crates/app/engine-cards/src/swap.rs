@@ -11,7 +11,7 @@ use domain::id::MediaId;
 use domain::image_cards::CardSize;
 use domain::media::{Media, Size};
 use domain::post::{Content, Draft, Image};
-use domain::text::Rule;
+use domain::text::{Rule, ellipsis};
 use engine_core::dispatch::Call;
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
@@ -105,10 +105,7 @@ impl Swap {
     pub fn shortened(&self, alt: &str) -> String {
         let limits = self.to.accounts.iter().map(|account| account.rules().limit(Rule::AltTextLength) as usize);
         let limit = limits.fold(Content::ALT_MAX, usize::min);
-        if alt.chars().nth(limit).is_none() {
-            return alt.to_owned();
-        }
-        alt.chars().take(limit.saturating_sub(1)).chain(['…']).collect()
+        ellipsis::within(alt, limit)
     }
 
     /// Draws `recipe` in the brand of the call's persona, and puts it in the place of the `old` card.

@@ -30,6 +30,7 @@ use domain::id::AccountId;
 use domain::media::Media;
 use domain::people::Persona;
 use domain::post::PostStatus;
+use domain::text::ellipsis;
 use jiff::Timestamp;
 
 pub(crate) use self::carried::Carried;
@@ -163,11 +164,7 @@ pub(crate) fn count(many: usize) -> u32 {
 }
 
 fn shortened(text: &str) -> String {
-    let mut short: String = text.chars().take(SHOWN).collect();
-    if short.len() < text.len() {
-        short.push('…');
-    }
-    short
+    ellipsis::after(text, SHOWN)
 }
 
 /// The persona of this name, if there is a name; the name if there is no such persona.

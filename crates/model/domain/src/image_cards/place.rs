@@ -8,7 +8,7 @@ use crate::account::Account;
 use crate::document::image_card::ImageCard;
 use crate::id::{AccountId, MediaId, PersonaId};
 use crate::post::{Content, Draft, Image};
-use crate::text::Rule;
+use crate::text::{Rule, ellipsis};
 
 /// Where a card goes in a draft.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -73,20 +73,13 @@ pub(super) fn change(draft: &mut Draft, only: Option<AccountId>, change: impl Fn
     }
 }
 
-fn shortened(text: &str, characters: usize) -> String {
-    if text.chars().nth(characters).is_none() {
-        return text.to_owned();
-    }
-    text.chars().take(characters.saturating_sub(1)).chain(['…']).collect()
-}
-
 impl ImageCard {
     /// Each slide in its first size, with alt text that all of the draft's accounts accept.
     pub(super) fn images(&self, draft: &Draft, accounts: &[Account]) -> Vec<Image> {
         let limits = receivers(draft, accounts).map(|(account, _)| account.rules().limit(Rule::AltTextLength) as usize);
         let limit = limits.fold(Content::ALT_MAX, usize::min);
         let image = |(slide, alt): (usize, &String)| {
-            Some(Image { media: self.pictures_of(slide).next()?.media, alt: shortened(alt, limit) })
+            Some(Image { media: self.pictures_of(slide).next()?.media, alt: ellipsis::within(alt, limit) })
         };
         self.alts.iter().enumerate().filter_map(image).collect()
     }

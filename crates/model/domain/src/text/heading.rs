@@ -1,5 +1,6 @@
 //! What a post without a title of its own is called.
 
+use super::ellipsis;
 use super::link::{self, Link};
 
 /// Characters of a heading.
@@ -13,7 +14,8 @@ pub fn heading<'a>(texts: impl IntoIterator<Item = &'a str>) -> String {
     let mut lines = texts.into_iter().flat_map(str::lines).map(str::trim).filter(|line| !line.is_empty()).peekable();
     let first = lines.peek().copied().unwrap_or_default();
     let telling = lines.find(|line| !replaced(line, |_| String::new()).trim().is_empty()).unwrap_or(first);
-    cut(&replaced(&super::style::plain(telling), address).split_whitespace().collect::<Vec<_>>().join(" "), LENGTH_MAX)
+    let line = replaced(&super::style::plain(telling), address).split_whitespace().collect::<Vec<_>>().join(" ");
+    ellipsis::after(&line, LENGTH_MAX)
 }
 
 /// `line` with each link replaced.
@@ -30,15 +32,7 @@ fn replaced(line: &str, by: impl Fn(&Link<'_>) -> String) -> String {
 fn address(link: &Link<'_>) -> String {
     let host = link.host.strip_prefix("www.").unwrap_or(link.host);
     let path = link.tail.split(['?', '#']).next().unwrap_or_default().trim_matches('/');
-    if path.is_empty() { host.to_owned() } else { format!("{host}/{}", cut(path, PATH_MAX)) }
-}
-
-fn cut(text: &str, most: usize) -> String {
-    let mut shown: String = text.chars().take(most).collect();
-    if text.chars().nth(most).is_some() {
-        shown.push('…');
-    }
-    shown
+    if path.is_empty() { host.to_owned() } else { format!("{host}/{}", ellipsis::after(path, PATH_MAX)) }
 }
 
 #[cfg(test)]

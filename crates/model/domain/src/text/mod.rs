@@ -8,6 +8,7 @@ pub mod check;
 pub mod closing;
 pub mod compare;
 pub mod difference;
+pub mod ellipsis;
 pub mod film;
 pub mod fit;
 pub mod fix;

@@ -6,6 +6,7 @@ use domain::account::Account;
 use domain::clearance::Obstacles;
 use domain::id::{AccountId, PostId};
 use domain::post::{Post, PostStatus};
+use domain::text::ellipsis;
 use domain::{Key, Record};
 use jiff::Timestamp;
 use maud::{Markup, html};
@@ -96,7 +97,7 @@ pub(super) fn account(known: &[Record], id: AccountId) -> Option<&Account> {
 }
 
 pub(super) fn excerpt(text: &str) -> String {
-    text.chars().take(EXCERPT).chain(text.chars().nth(EXCERPT).map(|_| '…')).collect()
+    ellipsis::after(text, EXCERPT)
 }
 
 /// "Post", "Reply" or "Edit".

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use domain::network::Network;
 use domain::text::bluesky::{self, Feature, facets};
-use domain::text::{link, mastodon as server, x};
+use domain::text::{ellipsis, link, mastodon as server, x};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
@@ -147,11 +147,7 @@ fn words(text: &str, is_part: impl Fn(char) -> bool) -> usize {
 fn short_link(link: &str) -> String {
     let bare = link.split_once("://").map_or(link, |(_, bare)| bare);
     let bare = bare.strip_prefix("www.").unwrap_or(bare);
-    let mut shown: String = bare.chars().take(MASTODON_LINK_SHOWN).collect();
-    if bare.chars().nth(MASTODON_LINK_SHOWN).is_some() {
-        shown.push('…');
-    }
-    shown
+    ellipsis::after(bare, MASTODON_LINK_SHOWN)
 }
 
 #[cfg(test)]
