@@ -93,13 +93,13 @@ pub struct AuditRange {
     pub until: Option<Timestamp>,
 }
 
-/// Who did what in the open organisation, newest first.
+/// Lists the current organisation's audit log, newest entries first.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ListAudit {
-    /// Of a page that was not the last: its [`AuditPage::before`].
+    /// To get the next page, pass the `before` value of the previous reply. Omit it for the first page.
     pub before: Option<u64>,
-    /// None: all.
+    /// Lists only the entries on this topic. Omit it for all topics.
     pub topic: Option<Topic>,
     #[serde(default)]
     pub range: AuditRange,
