@@ -29,7 +29,11 @@ const RELEASES: [&str; 2] = ["c01f0edf", "2f091750"];
 const NOT_OFFERED: &[&str] = &[
     "engine_*",
     "subject",
+    "assistant::by_rules",
+    "assistant::week::assign",
+    "assistant::week::code",
     "assistant::week::pasted",
+    "contract::entry_origin",
     "dates::updates",
     "imaging::detail",
     "*::looks",

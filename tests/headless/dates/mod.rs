@@ -81,7 +81,11 @@ impl Cafe {
     }
 
     fn notes(&self, day: &str) -> Vec<String> {
-        column(&self.ask("get_calendar", json!({ "from": day, "to": day, "filter": {} }))["entries"], "/text/title")
+        let entries = self.ask("get_calendar", json!({ "from": day, "to": day, "filter": {} }))["entries"].take();
+        for created in column(&entries, "/created_at") {
+            assert_eq!(created, "1970-01-01T00:00:00Z", "callers of 0.5.0 recognise a computed note by this date");
+        }
+        column(&entries, "/text/title")
     }
 
     fn facts(&self) -> Vec<String> {

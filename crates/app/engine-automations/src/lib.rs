@@ -167,6 +167,9 @@ async fn submit(engine: &Engine, rule: DocumentId, operation: Operation) -> Resu
     })
 }
 
+// only its handlers are used
+use engine_week as _;
+
 /// Marks this crate's command handlers.
 #[derive(Debug)]
 pub struct Handlers;

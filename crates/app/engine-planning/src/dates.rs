@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use contract::ApiError;
+use contract::entry_origin::computed_entry;
 use dates::holidays;
 use domain::document::event_calendar::{CalendarEvent, EventCalendar, EventTime};
 use domain::document::holiday_choice::HolidayChoice;
@@ -14,8 +15,8 @@ use domain::people::Persona;
 use engine_core::dispatch::Call;
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
+use jiff::ToSpan as _;
 use jiff::civil::Date;
-use jiff::{Timestamp, ToSpan as _};
 
 pub async fn holiday_choice(engine: &Engine, persona: PersonaId) -> Result<HolidayChoice, ApiError> {
     let stored = engine.document(HolidayChoice::id_of(persona)).await?;
@@ -42,7 +43,7 @@ pub async fn coming(
     Ok(due.map(|holiday| (holiday.day, holiday.name(language).to_owned())).collect())
 }
 
-/// The ticked holidays and all events on these days, as notes that are [computed](contract::dates::is_computed).
+/// The ticked holidays and all events on these days, as notes that are [computed](computed_entry).
 pub(crate) async fn notes_between(call: &Call, from: Date, to: Date) -> Result<Vec<Entry>, ApiError> {
     let engine = &*call.engine;
     let (choices, calendars) = (engine.documents::<HolidayChoice>().await?, engine.documents::<EventCalendar>().await?);
@@ -105,12 +106,6 @@ fn details(engine: &Engine, calendar: &EventCalendar, event: &CalendarEvent, tim
 }
 
 fn note(persona: &Persona, key: &str, text: EntryText) -> Entry {
-    Entry {
-        id: EntryId::new(DocumentId::of(&format!("note/{key}/{}", text.from), persona.id.uuid()).uuid()),
-        text,
-        deleted: false,
-        owners: Owners::of(Some(persona.id)),
-        created_at: Timestamp::UNIX_EPOCH,
-        updated_at: Timestamp::UNIX_EPOCH,
-    }
+    let id = DocumentId::of(&format!("note/{key}/{}", text.from), persona.id.uuid());
+    computed_entry(EntryId::new(id.uuid()), text, Owners::of(Some(persona.id)))
 }

@@ -23,8 +23,8 @@ pub(crate) const FEATURES: Features = Features {
     workspace_jobs: &[
         ("automations", |host, engine| engine_automations::keep(Arc::clone(engine), host.clone())),
         ("blocked_posts", |_, engine| publisher::overdue::watch(engine)),
-        ("blocked_posts", |_, engine| engine_assistant::ai::week_plan::remind(engine)),
-        ("calendars", |host, engine| engine_assistant::dates::watch(host.clone(), Arc::clone(engine))),
+        ("blocked_posts", |_, engine| engine_week::remind(engine)),
+        ("calendars", |host, engine| engine_week::dates::watch(host.clone(), Arc::clone(engine))),
     ],
     publishing_jobs: &[
         ("remote_scheduling", |_, engine| Box::pin(remote_scheduling::keep_placing(engine))),
@@ -38,7 +38,7 @@ pub(crate) const FEATURES: Features = Features {
         ("retention", |_, engine| Box::pin(engine_teams::privacy::expire_daily(engine))),
         ("trends", |_, engine| engine_insights::trends::watch(Arc::clone(engine))),
         ("listening", |_, engine| engine_insights::listening::watch(engine)),
-        ("photo_folders", |host, engine| Box::pin(engine_assistant::photos::watch(host, engine))),
+        ("photo_folders", |host, engine| Box::pin(engine_week::photos::watch(host, engine))),
         ("semantic_search", |_, engine| engine_assistant::semantic_search::watch(engine)),
     ],
     start_publishing: Some(engine_delivery::start::start_publishing),

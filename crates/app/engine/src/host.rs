@@ -8,7 +8,7 @@ use contract::publishing::Delivery;
 use contract::vault::{RecoverVault, UnlockVault, VaultState};
 use contract::{ApiError, Command, Event};
 use domain::id::{AccountId, OrganisationId, PostId};
-use engine_assistant::tools::{WeekReply, WeekTool};
+use engine_agents::tools::{WeekReply, WeekTool};
 use engine_core::errors::internal;
 use engine_core::host::{Options, Repair};
 use engine_core::ports::{Opens, Place, Ports};
@@ -67,7 +67,7 @@ impl Host {
     /// # Errors
     /// The arguments don't fit the tool, or its command fails.
     pub fn use_tool(&self, tool: Tool, arguments: Value) -> BoxFuture<'_, Result<Value, ApiError>> {
-        engine_assistant::tools::use_tool(&self.0, tool, arguments)
+        engine_agents::tools::use_tool(&self.0, tool, arguments)
     }
 
     /// As [`Host::use_tool`], for the tools that plan a week.
@@ -75,7 +75,7 @@ impl Host {
     /// # Errors
     /// The arguments don't fit the tool, or its command fails.
     pub fn use_week_tool(&self, tool: WeekTool, arguments: Value) -> BoxFuture<'_, Result<WeekReply, ApiError>> {
-        engine_assistant::tools::use_week_tool(&self.0, tool, arguments)
+        engine_agents::tools::use_week_tool(&self.0, tool, arguments)
     }
 
     /// Only for tests. See [`engine_delivery::publisher::rounds::publisher_round`].

@@ -31,7 +31,7 @@ pub mod teams {
 /// The tools of the MCP server.
 pub mod tools {
     pub use agent_tools::{INSTRUCTIONS, SHARED, find_accounts, find_persona, writes};
-    pub use engine_assistant::tools::{WeekReply, WeekTool, definition};
+    pub use engine_agents::tools::{WeekReply, WeekTool, definition};
 }
 
 /// Marks this crate's command handlers.

@@ -2,14 +2,19 @@
 //!
 //! A task runs as [`prompt::messages`], [`Endpoint::chat`], [`check::judge`], and again with [`prompt::correction`] if a check failed.
 //! The engine drives that loop, because it also counts tokens and reports progress.
+//!
+//! Two modules plan a week, and neither talks to a model. [`week`] briefs a writer and checks its answer. [`by_rules`] chooses
+//! the topics when there is no writer.
 
 mod answer;
 pub mod ask;
 mod brief;
+pub mod by_rules;
 pub mod catalogue;
 mod changes;
 mod chat;
 pub mod check;
+mod compat;
 mod context;
 pub mod download;
 mod endpoint;
@@ -27,7 +32,6 @@ mod thinking;
 pub mod tool_calls;
 pub mod voice;
 pub mod week;
-pub mod week_plan;
 mod words;
 
 pub use brief::{Brief, Style, Target};
@@ -35,3 +39,6 @@ pub use chat::{Answer, Message, Role};
 pub use endpoint::{Connections, Endpoint, PRESETS};
 pub use error::Error;
 pub use words::most_similar;
+
+#[expect(deprecated, reason = "it was released")]
+pub use crate::compat::week_plan;

@@ -7,11 +7,12 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
+use crate::entry_origin::EntryOrigin;
 use crate::notes::ImportNote;
 
 /// Whether a note in the calendar shows a holiday or an event of a persona's dates. Such a note is computed, and can't be edited.
 pub fn is_computed(entry: &Entry) -> bool {
-    entry.created_at == Timestamp::UNIX_EPOCH
+    EntryOrigin::of(entry) == EntryOrigin::Computed
 }
 
 /// A persona's holidays for the next year, and its calendars with their coming events.

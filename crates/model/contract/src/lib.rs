@@ -31,6 +31,7 @@ pub mod dates;
 pub mod edits;
 pub mod emoji;
 pub mod entries;
+pub mod entry_origin;
 mod error;
 mod event;
 pub mod export;

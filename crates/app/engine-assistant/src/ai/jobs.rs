@@ -11,6 +11,7 @@ use contract::ApiError;
 use contract::assistant::{CancelModelJob, Progress, WatchModelJob};
 use contract::models::ModelFault;
 use engine_core::dispatch::{Call, handler};
+use engine_core::engine::Engine;
 use tokio::sync::watch;
 
 use super::{State, bad_request};
@@ -29,7 +30,7 @@ struct Slot {
 
 /// A job is over when this is dropped.
 #[derive(Debug)]
-pub(super) struct Job<'a> {
+pub struct Job<'a> {
     jobs: &'a Jobs,
     number: Option<u32>,
     progress: watch::Sender<Progress>,
@@ -63,8 +64,13 @@ impl Jobs {
     }
 }
 
-impl Job<'_> {
-    pub(super) fn report(&self, change: impl FnOnce(&mut Progress)) {
+impl<'a> Job<'a> {
+    /// Only a job with a number can be watched and cancelled.
+    pub fn begin(engine: &'a Engine, number: Option<u32>) -> Result<Self, ApiError> {
+        State::of(engine).jobs.begin(number)
+    }
+
+    pub fn report(&self, change: impl FnOnce(&mut Progress)) {
         self.progress.send_modify(|progress| {
             change(progress);
             progress.revision += 1;
@@ -72,7 +78,7 @@ impl Job<'_> {
     }
 
     /// Runs `work` until it ends or the job is cancelled. Cancelling drops it, which closes its connection.
-    pub(super) async fn run<T>(&self, work: impl Future<Output = Result<T, ApiError>>) -> Result<T, ApiError> {
+    pub async fn run<T>(&self, work: impl Future<Output = Result<T, ApiError>>) -> Result<T, ApiError> {
         tokio::select! {
             biased;
             () = raised(self.cancelled.subscribe()) => Err(ModelFault::Cancelled.into()),

@@ -1,29 +1,26 @@
 //! The assistant: choosing a model, running checked tasks with it, and voice hints. What it knows about prompts, checks and servers
 //! is in the crate `assistant`. The model, its key and its usage belong to the computer, so they are kept in the user's own profile.
 
-pub mod ask;
 mod brief;
 mod choose;
 mod config;
+pub mod conversation;
 mod install;
-mod jobs;
+pub mod jobs;
 pub mod model;
 mod model_setup;
-mod plan;
 mod rating;
-mod recommendations;
 mod reply;
 mod runtime;
 mod speech;
 pub mod suggest;
 pub mod text_models;
-mod topics;
+pub mod topics;
 mod usage;
-mod voice;
+pub mod voice;
 mod warnings;
-mod website;
-pub mod week_plan;
-mod writer;
+pub mod website;
+pub mod writer;
 
 use assistant::{Connections, Error};
 use contract::ApiError;
@@ -52,7 +49,7 @@ pub async fn shut_down(own: &Engine) {
     state.runtime.stop().await;
 }
 
-fn failure(error: Error) -> ApiError {
+pub fn failure(error: Error) -> ApiError {
     let fault = match &error {
         Error::Disk(error) => return storage_io(error),
         Error::BadUrl => ModelFault::BadUrl,
@@ -80,6 +77,6 @@ fn failure(error: Error) -> ApiError {
     ApiError::from(fault).with_detail(error.to_string())
 }
 
-pub(crate) fn bad_request(sentence: &str) -> ApiError {
+pub fn bad_request(sentence: &str) -> ApiError {
     ApiError::new(contract::Code::BadRequest, sentence)
 }

@@ -23,7 +23,7 @@ const TRIAL_PROMPT: &str = "Answer with one word: ready";
 const TRIAL_TOKENS: u32 = 20;
 
 #[derive(Debug)]
-pub(super) struct Model {
+pub struct Model {
     pub name: String,
     pub endpoint: Endpoint,
     pub local: bool,
@@ -41,7 +41,7 @@ pub async fn has_model(engine: &Engine, persona: Option<PersonaId>) -> bool {
     allowed_choice(engine, persona).await.is_ok()
 }
 
-pub(super) async fn is_local_only(engine: &Engine, persona: Option<PersonaId>) -> Result<bool, ApiError> {
+pub async fn is_local_only(engine: &Engine, persona: Option<PersonaId>) -> Result<bool, ApiError> {
     let policies = engine.documents::<ModelPolicy>().await?;
     Ok(policies.iter().any(|policy| policy.text.local_only && policy.text.persona.is_none_or(|of| Some(of) == persona)))
 }
@@ -57,7 +57,7 @@ pub(super) async fn allowed_choice(engine: &Engine, persona: Option<PersonaId>) 
 
 impl Model {
     /// Starts `llama-server` if the model is a file.
-    pub(super) async fn open(engine: &Engine, persona: Option<PersonaId>) -> Result<Self, ApiError> {
+    pub async fn open(engine: &Engine, persona: Option<PersonaId>) -> Result<Self, ApiError> {
         let (choice, config) = (allowed_choice(engine, persona).await?, config::read(engine).await?);
         engine.require_feature(domain::plan::Feature::Assistant).await?;
         usage::within_limit(engine, config.monthly_tokens).await?;
@@ -114,7 +114,7 @@ impl Model {
     }
 
     /// The tokens of context that its server gives it, if they are known to be fewer than `needed`.
-    pub(super) async fn context_below(&self, needed: u64) -> Option<u32> {
+    pub async fn context_below(&self, needed: u64) -> Option<u32> {
         let is_short = |context: &u32| u64::from(*context) < needed;
         let context = self.endpoint.context_tokens(&self.name).await.filter(is_short)?;
         // Ollama knows it only once the model is loaded
@@ -125,7 +125,7 @@ impl Model {
     }
 
     /// Gets one answer, which streams into `job`, and the tokens that were counted. Asks again if thinking used them up.
-    pub(super) async fn ask(
+    pub async fn ask(
         &self,
         engine: &Engine,
         messages: &[Message],

@@ -10,7 +10,7 @@ use engine_core::engine::Engine;
 use engine_insights::trends::list::rising_trends;
 use networks::fetch::{Fetched, Validators};
 
-pub(super) async fn read_page(engine: &Engine, link: &str) -> Result<Source, ApiError> {
+pub async fn read_page(engine: &Engine, link: &str) -> Result<Source, ApiError> {
     let unreadable = || ApiError::from(ModelFault::PageUnreadable);
     let fetched = engine.fetch_document(link, "text/html,application/xhtml+xml", &Validators::default(), "").await;
     let fetched = fetched.map_err(|failure| unreadable().with_detail(failure.sentence(engine.texts().language)))?;
@@ -22,7 +22,7 @@ pub(super) async fn read_page(engine: &Engine, link: &str) -> Result<Source, Api
 }
 
 /// Each with its evidence. Only those that match an audience's topics: a trend that doesn't may be a disaster in the news.
-pub(super) async fn rising(engine: &Engine, persona: PersonaId) -> Result<Vec<(Source, String)>, ApiError> {
+pub async fn rising(engine: &Engine, persona: PersonaId) -> Result<Vec<(Source, String)>, ApiError> {
     let trends = rising_trends(engine, Some(persona), None).await?.into_iter().filter(Trend::fits);
     let source = |trend: Trend| {
         let headlines = trend.examples.into_iter().map(|example| example.title);

@@ -25,7 +25,7 @@ const OWN_POSTS: &str = "SELECT id, status = 'published', json_extract(data, '$.
 const MEASURED_MAX: u32 = 100;
 
 #[derive(Debug)]
-pub(super) struct OwnPost {
+pub struct OwnPost {
     /// Absent if it was made outside Sendoff.
     pub id: Option<PostId>,
     pub published: bool,
@@ -45,7 +45,7 @@ impl OwnPost {
 
 /// Those made in Sendoff, and then those that were collected or imported. Each group has its newest first.
 #[boxed::boxed]
-pub(super) async fn posts_of(engine: &Engine, persona: Option<PersonaId>) -> Result<Vec<OwnPost>, ApiError> {
+pub async fn posts_of(engine: &Engine, persona: Option<PersonaId>) -> Result<Vec<OwnPost>, ApiError> {
     let values = vec![persona.map(|id| id.to_string()).into()];
     let rows = engine.store.bulk_query(OWN_POSTS, values).await.map_err(storage)?;
     let results = post_results(engine, &Filter { persona, ..Filter::default() }, None, None, MEASURED_MAX).await?;

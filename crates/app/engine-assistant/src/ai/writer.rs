@@ -1,5 +1,6 @@
 //! Writes a persona's planned posts: with the model, or in the source's own words.
 
+use assistant::Brief;
 use assistant::post::{Assignment, HouseStyle};
 use contract::ApiError;
 use contract::assistant::{Problem, SuggestText, Task, Warning, WarningKind};
@@ -21,7 +22,7 @@ use super::{voice, warnings};
 const EXAMPLES_MAX: usize = 2;
 
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Written {
+pub struct Written {
     /// Empty if the model gave nothing to use and the source's words are no post.
     pub text: String,
     /// Only those that differ from `text`.
@@ -34,7 +35,7 @@ pub(crate) struct Written {
 }
 
 #[derive(Debug)]
-pub(crate) struct Writer {
+pub struct Writer {
     prepared: Prepared,
     style: HouseStyle,
 }
@@ -42,7 +43,7 @@ pub(crate) struct Writer {
 impl Writer {
     /// No `accounts` means the persona's. It needs no model.
     #[boxed::boxed]
-    pub(crate) async fn new(
+    pub async fn new(
         engine: &Engine,
         persona: Option<PersonaId>,
         accounts: &[AccountId],
@@ -62,14 +63,14 @@ impl Writer {
     }
 
     /// The source's own words as a post.
-    pub(crate) fn plain(&self, topic: &Topic) -> Written {
+    pub fn plain(&self, topic: &Topic) -> Written {
         let assignment = self.assignment(topic);
         finished(&assignment, assignment.own_words())
     }
 
     /// Asks at most twice, and then falls back to the source's own words. `others` are planned posts that it must not repeat.
     #[boxed::boxed]
-    pub(super) async fn write(
+    pub async fn write(
         &self,
         engine: &Engine,
         model: &Model,
@@ -100,11 +101,15 @@ impl Writer {
 }
 
 /// The persona's voice, audience and accounts, without material.
-pub(super) async fn prepare(
+pub async fn persona_brief(
     engine: &Engine,
     persona: Option<PersonaId>,
     accounts: &[AccountId],
-) -> Result<Prepared, ApiError> {
+) -> Result<Brief, ApiError> {
+    Ok(prepare(engine, persona, accounts).await?.brief)
+}
+
+async fn prepare(engine: &Engine, persona: Option<PersonaId>, accounts: &[AccountId]) -> Result<Prepared, ApiError> {
     let mut request = SuggestText { task: Task::Draft, persona, accounts: accounts.to_vec(), ..Default::default() };
     if let Some(persona) = persona {
         let audiences = engine.documents::<Audience>().await?;

@@ -33,7 +33,7 @@ fn view(Typed { id, text: fact, updated_at, .. }: Typed<Fact>, characters: usize
 }
 
 /// Adds `fact`, or saves it as an edit that started from `base`.
-pub(crate) async fn save(call: &Call, fact: Fact, base: Option<Typed<Fact>>) -> Result<FactSaved, ApiError> {
+pub async fn save(call: &Call, fact: Fact, base: Option<Typed<Fact>>) -> Result<FactSaved, ApiError> {
     let mut fact = fact.checked().map_err(|error| Reject::Field { error })?;
     if let Some(base) = base.clone() {
         if base.text == fact {

@@ -1,25 +1,15 @@
-//! The events of a persona's calendars: their announcements, and texts about an occurrence that was moved, cancelled or renamed.
+//! Finds texts about an event of a persona's calendars that was moved, cancelled or renamed.
 
-use assistant::week_plan::{Candidate, last_day, shortened};
-use contract::ApiError;
-use contract::assistant::Source;
 use contract::facts::{Contradiction, ContradictionKind, Passage};
 use contract::program::Language;
-use contract::week_plan::Topic;
 use dates::mentions::Text;
 use dates::updates::{Rename, moves, renames};
-use dates::wording::{when, without_schedule};
+use dates::wording::when;
 use domain::document::Typed;
 use domain::document::event_calendar::{CalendarEvent, EventCalendar, EventChange};
-use domain::document::fact::Fact;
-use domain::id::PersonaId;
-use domain::post::{Draft, Post};
-use engine_core::engine::Engine;
+use domain::post::Post;
 use jiff::ToSpan as _;
-use jiff::civil::Date;
 use meaning::{Kind, Span};
-
-const ANNOUNCED_DAYS_AHEAD: i32 = 21;
 
 #[derive(Debug, PartialEq)]
 pub(super) struct Events {
@@ -143,29 +133,4 @@ fn contradiction(
         expected,
         passage,
     })
-}
-
-/// Takes the events out of `facts`, and makes a topic of each: its first date after `day`, with its description.
-pub(crate) async fn take_topics(
-    engine: &Engine,
-    persona: PersonaId,
-    facts: &mut Vec<Typed<Fact>>,
-    language: &str,
-    day: Date,
-) -> Result<Vec<Candidate>, ApiError> {
-    let indexed = super::indexed(engine, persona).await?;
-    let ids: Vec<_> = indexed.events.all().map(|(calendar, event)| event.fact_id(calendar.id)).collect();
-    let topics = facts.extract_if(.., |fact| ids.contains(&fact.id)).filter_map(|Typed { text: fact, .. }| {
-        let rest = without_schedule(&fact.text);
-        let mut dated =
-            fact.text.strip_suffix(rest)?.lines().filter_map(|line| Some((line, last_day(line, language, day)?)));
-        let (line, last) = dated.find(|(_, last)| *last > day)?;
-        let text = format!("{line}\n\n{rest}").trim().chars().take(Topic::TEXT_MAX).collect();
-        let title = shortened(&fact.title, Draft::TITLE_MAX);
-        let topic =
-            Topic { origin: title.clone(), source: Source { title, text, link: String::new() }, ..Topic::default() };
-        let first = Some(last.saturating_sub(ANNOUNCED_DAYS_AHEAD.days()));
-        Some(Candidate { first, last: Some(last), ..Candidate::new(topic) })
-    });
-    Ok(topics.collect())
 }

@@ -45,11 +45,11 @@ async fn import_fact(call: &Call, ImportFact { persona, name, data, url }: Impor
     save(call, fact, earlier).await
 }
 
-pub(crate) fn refusal(source: &str, problem: SourceProblem) -> ApiError {
+pub fn refusal(source: &str, problem: SourceProblem) -> ApiError {
     BadInput::FactSource { name: shortened(source, Fact::TITLE_MAX), problem }.into()
 }
 
-pub(crate) async fn decode(name: &str, data: String) -> Result<Vec<u8>, ApiError> {
+pub async fn decode(name: &str, data: String) -> Result<Vec<u8>, ApiError> {
     // the `base64` program wraps its lines
     let data = if data.contains('\n') { data.lines().collect() } else { data };
     if data.len() > tabular::BYTES_MAX.div_ceil(3) * 4 {
@@ -60,7 +60,7 @@ pub(crate) async fn decode(name: &str, data: String) -> Result<Vec<u8>, ApiError
         .map_err(|_| ApiError::new(Code::BadRequest, "`data` must be the file in Base64."))
 }
 
-pub(crate) async fn download(engine: &Engine, url: &str) -> Result<(Vec<u8>, String), ApiError> {
+pub async fn download(engine: &Engine, url: &str) -> Result<(Vec<u8>, String), ApiError> {
     let error = refusal(url, SourceProblem::Unreachable);
     match engine.fetch_document(url, "text/html,*/*;q=0.8", &Validators::default(), "").await {
         Ok(Fetched::Document { body, content_type, .. }) => Ok((body, content_type)),
@@ -75,7 +75,7 @@ pub(crate) fn extract(name: &str, bytes: &[u8], content_type: &str, language: La
     with_warnings(title, &contents, false, language)
 }
 
-pub(crate) async fn extract_or_recognise(
+pub async fn extract_or_recognise(
     engine: &Engine,
     name: String,
     bytes: Vec<u8>,

@@ -1,8 +1,8 @@
 //! A persona's facts (ADR 126). The rules are in the `facts` crate.
 
-pub(crate) mod commands;
-pub(crate) mod events;
-pub(crate) mod import;
+pub mod commands;
+mod events;
+pub mod import;
 mod outdated;
 mod recognise;
 pub mod search;
@@ -95,7 +95,7 @@ impl Indexed {
     }
 }
 
-pub(crate) async fn stored(engine: &Engine, persona: PersonaId) -> Result<Vec<Typed<Fact>>, ApiError> {
+pub async fn stored(engine: &Engine, persona: PersonaId) -> Result<Vec<Typed<Fact>>, ApiError> {
     let documents = engine.store.documents_of(Kind::Fact.wire(), persona).await.map_err(storage)?;
     Ok(documents.iter().filter_map(|document| document.read()).collect())
 }
@@ -114,7 +114,7 @@ async fn indexed(engine: &Engine, persona: PersonaId) -> Result<Arc<Indexed>, Ap
     Ok(built)
 }
 
-pub(crate) async fn fact_conflicts(
+pub async fn fact_conflicts(
     engine: &Engine,
     persona: Option<PersonaId>,
     text: &str,
@@ -126,7 +126,7 @@ pub(crate) async fn fact_conflicts(
 
 /// A passage with its parts.
 #[derive(Debug, Clone)]
-pub(crate) struct FactPassage {
+pub struct FactPassage {
     pub quote: Passage,
     pub heading: String,
     pub text: String,
@@ -136,7 +136,7 @@ pub(crate) struct FactPassage {
 }
 
 /// In the order of the facts, without claims to avoid and passages that lack characters.
-pub(crate) async fn passages_of(engine: &Engine, persona: PersonaId) -> Result<Vec<FactPassage>, ApiError> {
+pub async fn passages_of(engine: &Engine, persona: PersonaId) -> Result<Vec<FactPassage>, ApiError> {
     let indexed = indexed(engine, persona).await?;
     blocking(move || {
         let described = |passage: &facts::Passage| {

@@ -29,7 +29,7 @@ const FUSION: f32 = 60.0;
 
 /// The passages that best match a topic. Show them only to a model that was opened for this persona, which enforces "local
 /// models only".
-pub(crate) async fn facts_about(
+pub async fn facts_about(
     engine: &Engine,
     persona: Option<PersonaId>,
     about: &str,

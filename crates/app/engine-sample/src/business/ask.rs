@@ -5,7 +5,7 @@ use contract::ask::{ChatTurn, Proposal, ProposalState, ProposedChange};
 use contract::program::Language;
 use domain::post::{Content, Draft, Target};
 use domain::{Key, Record, Reject};
-use engine_assistant::ai::ask::chat;
+use engine_agents::ask::chat;
 use engine_core::engine::Engine;
 
 use super::personas::Persona;

@@ -15,8 +15,8 @@ use domain::text::phrases::Words;
 use domain::text::{NetworkRules, Rule};
 pub use house_style::HouseStyle;
 
+use crate::by_rules::is_generic;
 use crate::links::{References, split_tail};
-use crate::week_plan::is_generic;
 use crate::words::visible;
 use crate::{Brief, Message, Target};
 

@@ -7,8 +7,8 @@ use serde_json::{Map, Value};
 
 use super::looks::Remarks;
 use super::{formats, marks, slot};
+use crate::by_rules::shortened;
 use crate::links::{is_hashtag, split_tail};
-use crate::week_plan::shortened;
 use crate::words::visible;
 
 /// Characters of a card's headline.
@@ -86,7 +86,7 @@ impl Plan {
     /// # Errors
     /// It has no whole post, or far too many.
     pub fn read(pasted: &str) -> Result<Self, Unreadable> {
-        super::pasted::read_near(pasted, None)
+        super::pasted::read_near(pasted, None).map(|(plan, _)| plan)
     }
 
     pub(super) fn remark(&mut self, name: &str, value: Option<&Value>) {

@@ -8,8 +8,8 @@ use jiff::civil::DateTime;
 use super::formats::FORMATS;
 use super::repeats::Used;
 use super::{Photo, Source, Week};
+use crate::by_rules::shortened;
 use crate::prompt::{fenced, language_name, with_voice};
-use crate::week_plan::shortened;
 use crate::words::visible;
 
 /// Shows that a pasted text is the brief.

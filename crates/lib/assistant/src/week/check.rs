@@ -11,9 +11,9 @@ use super::names::Names;
 use super::support::{Evidence, Index, spaced};
 use super::values::Values;
 use super::{Post, Week, marks};
+use crate::by_rules::{last_day, shortened};
 use crate::check::{is_garbled, wrong_language};
 use crate::links::References;
-use crate::week_plan::{last_day, shortened};
 use crate::words::{cut, is_near_copy};
 
 /// Nobody reads more.

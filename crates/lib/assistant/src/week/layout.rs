@@ -10,9 +10,9 @@ use domain::text::{PartText, Room, Rule, fix, measure};
 
 use super::{Post, Week};
 use crate::Target;
+use crate::by_rules::preferences;
 use crate::check::too_long;
 use crate::post::versions::Custom;
-use crate::week_plan::preferences;
 
 /// Characters that the brief allows where no network has a lower limit.
 const USUAL_LENGTH: usize = 500;

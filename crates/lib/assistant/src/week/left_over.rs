@@ -5,7 +5,7 @@ use serde_json::{Map, Value};
 use super::answer::{plain, tags};
 use super::brief::{FIELDS, HEADING};
 use super::{Post, marks};
-use crate::week_plan::shortened;
+use crate::by_rules::shortened;
 
 /// Characters by which a post is named.
 const NAME_MAX: usize = 50;

@@ -1,11 +1,13 @@
-//! A week that a writer plans and code checks (ADR 189). No model and no I/O.
+//! A week that a writer plans and code checks (ADR 189). No model and no I/O. Without a writer, [`crate::by_rules`] plans.
 //!
 //! [`Week::brief`] is the whole prompt. [`Plan::read`] takes the answer as people paste it, [`Checker::check`] compares each post
 //! with its sources, [`Week::versions`] lays it out for each account, and [`looks::pictures`] gives it its picture.
 
 mod answer;
+pub mod assign;
 mod brief;
 mod check;
+pub mod code;
 mod formats;
 mod json;
 mod layout;

@@ -7,6 +7,7 @@ use jiff::civil::Date;
 
 use super::answer::post;
 use super::brief::HEADING;
+use super::code::PlanCode;
 use super::json::{QUOTES, Reader, key};
 use super::left_over::LeftOver;
 use super::{Plan, Post, Unreadable, marks};
@@ -19,11 +20,11 @@ const POST_MAX: usize = 20_000;
 /// Characters of a plan's code, and of its writer's name.
 const LABEL_MAX: usize = 60;
 
-/// As [`Plan::read`]. Without a code, `today` settles a slot that has no year or can be read in two ways.
+/// As [`Plan::read`], with its parsed code. Without one, `today` settles a slot that has no year or can be read in two ways.
 ///
 /// # Errors
 /// It has no whole post, or far too many.
-pub fn read_near(pasted: &str, today: Option<Date>) -> Result<Plan, Unreadable> {
+pub fn read_near(pasted: &str, today: Option<Date>) -> Result<(Plan, Option<PlanCode>), Unreadable> {
     let text = unquoted(pasted);
     let mut answers: Vec<Vec<Post>> = Vec::new();
     let mut posts = Vec::new();
@@ -71,7 +72,8 @@ pub fn read_near(pasted: &str, today: Option<Date>) -> Result<Plan, Unreadable> 
         }
         reader.rest = here.get(here.ceil_char_boundary(1)..).unwrap_or_default();
     }
-    let first = first_day(&plan).or(today);
+    let code = plan.code.as_deref().map(PlanCode::parse);
+    let first = code.as_ref().and_then(|code| code.first_day).or(today);
     answers.into_iter().chain([posts]).for_each(|answer| plan.add(answer, first));
     plan.is_incomplete = is_open || is_damaged;
     plan.add_headlines();
@@ -80,7 +82,7 @@ pub fn read_near(pasted: &str, today: Option<Date>) -> Result<Plan, Unreadable> 
         0 if text.contains(HEADING.trim_start_matches("# ")) => Err(Unreadable::IsBrief),
         0 if is_open => Err(Unreadable::CutOff),
         0 => Err(Unreadable::NoPlan),
-        1..=POSTS_MAX => Ok(Plan { left_over: left_over.into_lines(), ..plan }),
+        1..=POSTS_MAX => Ok((Plan { left_over: left_over.into_lines(), ..plan }, code)),
         _ => Err(Unreadable::TooLarge),
     }
 }
@@ -127,12 +129,6 @@ fn unquoted(pasted: &str) -> String {
         spaces <= 4
     };
     text.chars().filter(is_kept).collect::<String>().replace("\\[", "[").replace("\\]", "]")
-}
-
-/// The first day of the week that its code names.
-pub fn first_day(plan: &Plan) -> Option<Date> {
-    let (_, day) = plan.code.as_deref()?.trim().split_once('-')?;
-    Date::strptime("%Y%m%d", day.get(..8)?).ok()
 }
 
 /// Whether the post only tidies the owner's `own` words: it quotes them, and either keeps half of them or is mostly cut from them.

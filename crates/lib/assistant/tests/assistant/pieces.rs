@@ -1,6 +1,6 @@
 //! Reading a long piece, and choosing its passages.
 
-use assistant::week_plan::piece::Piece;
+use assistant::by_rules::piece::Piece;
 use proptest::prelude::*;
 
 #[test]

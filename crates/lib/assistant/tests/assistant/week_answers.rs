@@ -256,7 +256,7 @@ proptest! {
     #[test]
     fn any_slot_and_any_marks_are_read_without_a_panic(slot in "([0-9]{1,5}|[-/.:T 年]|Jan|pm|\\PC){0,12}", text in "a[\\[\\]{}【】¹.:^ a1\u{e200}-\u{e202}]{0,30}") {
         let plan = assistant::week::pasted::read_near(&post(&slot, &text).to_string(), Some(jiff::civil::date(2030, 1, 7)));
-        prop_assert!(plan.is_err() || plan.unwrap().posts[0].text.starts_with('a'));
+        prop_assert!(plan.is_err() || plan.unwrap().0.posts[0].text.starts_with('a'));
     }
 
     #[test]

@@ -1,6 +1,6 @@
 mod topics;
 
-use assistant::week_plan::{
+use assistant::by_rules::{
     Candidate, Decision, Excerpt, Photo, Photos, Recent, card, choose, last_day, learn, related, shortened, topics_of,
 };
 use domain::assist::Source;

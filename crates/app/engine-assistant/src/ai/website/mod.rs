@@ -36,7 +36,7 @@ async fn free_accounts(engine: &Engine, personas: &[Persona]) -> Result<Vec<Acco
 
 /// The text of a page that a `site` links to, without its furniture. `None` if it can't or may not be read.
 #[boxed::boxed]
-pub(super) async fn page_text(engine: &Engine, site: &str, link: &str) -> Option<String> {
+pub async fn page_text(engine: &Engine, site: &str, link: &str) -> Option<String> {
     let visit = fetch::Visit::new(engine, Url::parse(site).ok().as_ref()).ok()?;
     let file = visit.get(&Url::parse(link).ok()?, fetch::Wanted::PAGE).await.ok();
     let file = file.filter(|file| file.content_type.contains("html") || facts::read::is_html("", &file.body))?;

@@ -7,8 +7,8 @@ use domain::id::MediaId;
 use meaning::Kind;
 
 use super::{Picture, Remarks, Wanted};
+use crate::by_rules::Photos;
 use crate::week::{Photo, Week};
-use crate::week_plan::Photos;
 
 /// A photo that is in so many of a plan's posts isn't borrowed again.
 const USES_MAX: usize = 2;

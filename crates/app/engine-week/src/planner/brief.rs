@@ -1,0 +1,215 @@
+//! `get_week_brief`: gathers what a writer is told.
+
+use assistant::by_rules::Candidate;
+use assistant::week::code::{self, short_id};
+use assistant::week::{Photo, Slot, Source, Week};
+use contract::ApiError;
+use contract::assistant::Source as Text;
+use contract::models::ModelFault;
+use contract::week_brief::{GetWeekBrief, WeekBrief};
+use contract::week_plan::{Topic, TopicKind};
+use domain::document::Typed;
+use domain::document::fact::{Fact, FactKind};
+use domain::document::planned_draft::Format;
+use domain::id::MediaId;
+use domain::job::plus;
+use domain::post::Card;
+use engine_assistant::ai::model::is_local_only;
+use engine_assistant::ai::{bad_request, voice, writer};
+use engine_core::blocking::blocking;
+use engine_core::dispatch::{Call, handler};
+use jiff::ToSpan as _;
+use jiff::civil::Date;
+
+use super::slots::Place;
+use super::stored::Entry;
+use super::{Planner, REST_S, check_accounts, format_name, persona_of, photos, slots};
+
+/// Two posts a day. A longer answer would be cut off, and planning again fills the rest.
+pub(super) const SLOTS_MAX: usize = 14;
+/// Of ideas, campaigns, articles, trends and earlier posts.
+const OTHER_SOURCES_MAX: usize = 20;
+/// Fewer decisions about a format show no preference.
+const DECISIONS_MIN: usize = 3;
+
+#[handler]
+async fn get_week_brief(call: &Call, command: GetWeekBrief) -> Result<WeekBrief, ApiError> {
+    let (engine, persona) = (&*call.engine, persona_of(call, command.persona).await?);
+    let call = &call.for_persona(Some(persona)).await?;
+    check_accounts(call, &command.accounts)?;
+    if is_local_only(engine, Some(persona)).await? {
+        return Err(ModelFault::LocalOnly.into());
+    }
+    let days = slots::week(engine, command.from.filter(|_| command.piece.is_none()))?;
+    let mut planner = Planner::new(call, Some(persona), &command.accounts, days.start).await?;
+    if let Some(piece) = command.piece {
+        planner.choose_piece(&short_id(piece)).await?;
+    }
+    let candidates = planner.candidates(planner.first_day()).await?;
+    let may_go =
+        |entry: &Entry| if entry.proposal.topic.is_own() { entry.is_unwritten() } else { entry.is_untouched() };
+    let mut places = match command.piece {
+        Some(_) => planner.piece_places().await?,
+        None => planner.places(&days, &candidates, may_go).await?,
+    };
+    places.truncate(SLOTS_MAX);
+    if places.is_empty() {
+        return Err(bad_request(engine.texts().week_plan.brief_no_slots()));
+    }
+    let week = planner.week(&places, candidates).await?.for_writer();
+    if week.sources.is_empty() {
+        return Err(bad_request(engine.texts().week_plan.brief_no_facts()));
+    }
+    let mut brief = WeekBrief::default();
+    brief.slots = places.into_iter().map(|place| place.slot.when).collect();
+    brief.photos = numbers(&week);
+    brief.text = blocking(move || week.brief()).await?;
+    if command.contact_sheet {
+        brief.contact_sheet = engine_cards::contact_sheet(call, brief.photos.clone()).await?;
+    }
+    Ok(brief)
+}
+
+pub(super) fn numbers(week: &Week) -> Vec<(u32, MediaId)> {
+    week.photos.iter().map(|photo| (photo.number, photo.media)).collect()
+}
+
+/// A week with all of the persona's photos, and those that a writer is offered.
+pub(super) struct Gathered {
+    pub week: Week,
+    offered: Vec<Photo>,
+}
+
+impl Gathered {
+    pub(super) fn for_writer(mut self) -> Week {
+        self.week.photos = self.offered;
+        self.week
+    }
+}
+
+pub(super) fn of_fact(Typed { text: fact, .. }: Typed<Fact>) -> Topic {
+    let is_link = fact.kind == FactKind::Page && fact.source.starts_with("http") && fact.source.len() <= Card::URL_MAX;
+    let url = if is_link { fact.source } else { String::new() };
+    let link = url.split('#').next().unwrap_or_default().to_owned();
+    Topic { source: Text { title: fact.title, text: fact.text, link }, url, ..Topic::default() }
+}
+
+impl Planner {
+    pub(super) fn first_day(&self) -> Date {
+        self.call.engine.time_zone().to_datetime(self.around).date()
+    }
+
+    /// Without material. It is enough to lay a post out.
+    #[boxed::boxed]
+    pub(super) async fn bare_week(&self, first: Date) -> Result<Week, ApiError> {
+        let (engine, persona) = (&*self.call.engine, self.call.persona());
+        let mut brief = writer::persona_brief(engine, persona, &self.account_ids()).await?;
+        brief.language = brief.language.or(self.language.parse().ok());
+        let today = engine.time_zone().to_datetime(engine.now()).date();
+        let piece = self.piece.as_ref().map(|piece| short_id(piece.id));
+        let code = code::for_brief(&persona.map(short_id).unwrap_or_default(), first, piece.as_deref());
+        let mut week = Week::new(code, today, brief, self.accounts.clone());
+        (week.site, week.lessons) = (self.website.url.clone(), self.lessons.clone());
+        week.is_piece = self.piece.is_some();
+        Ok(week)
+    }
+
+    /// The drafts of `places` are about to be replaced, so their topics and photos count as unused, unless they are the owner's.
+    #[boxed::boxed]
+    pub(super) async fn week(&self, places: &[Place], candidates: Vec<Candidate>) -> Result<Gathered, ApiError> {
+        let (engine, persona) = (&*self.call.engine, self.call.persona());
+        let first = places.first().map_or(self.first_day(), |place| place.slot.day());
+        let mut week = self.bare_week(first).await?;
+        week.sources = match self.piece_topic() {
+            Some(topic) => vec![Source::new(topic, week.today, (None, None))],
+            None => self.sources(candidates, week.today, first).await?,
+        };
+        for place in places {
+            let idea = place.entry.as_ref().and_then(|entry| entry.proposal.topic.idea);
+            let is_due = |source: &Source| self.piece.is_some() || (idea.is_some() && source.topic.idea == idea);
+            let mut slot = Slot::new(place.slot.when.local, week.sources.iter().position(is_due));
+            if let Some((topic, entry)) = place.own_words().zip(place.entry.as_ref()).filter(|_| !week.is_piece) {
+                (slot.source, slot.has_photos) = (Some(week.sources.len()), !entry.own_photos().is_empty());
+                let written = engine.time_zone().to_datetime(entry.planned_at).date();
+                week.sources.push(Source::new(topic, written, (None, None)));
+            }
+            week.slots.push(slot);
+        }
+        let is_replaced = |entry: &Entry| {
+            places.iter().filter_map(|place| place.entry.as_ref()).any(|one| one.post.id == entry.post.id)
+        };
+        let stays = |entry: &&Entry| !is_replaced(entry) || (entry.proposal.topic.is_own() && self.piece.is_none());
+        let others = || self.history.iter().filter(stays);
+        let is_dropped = |entry: &Entry| entry.post.deleted || (entry.is_open() && entry.time.at < engine.now());
+        for entry in others().filter(|entry| !is_dropped(entry)) {
+            let topics = entry.own_words().into_iter().chain([entry.proposal.topic.clone()]);
+            week.posted.extend(topics.map(|topic| (entry.time.local.date(), topic)));
+        }
+        let lately = others().filter(|entry| !is_replaced(entry) && entry.time.at >= plus(self.around, -3 * REST_S));
+        week.used = lately.map(|entry| entry.proposal.topic.clone()).collect();
+        let posts = voice::posts_of(engine, persona).await?;
+        week.published = posts.into_iter().filter(|post| post.published).map(|post| post.text).collect();
+        week.formats = self.decisions();
+
+        let in_use = photos::in_use(&self.posts, &self.history, self.around, &Vec::from_iter(places));
+        let usable = photos::usable(&self.call, &self.website, in_use).await?;
+        week.photos = photos::numbered(&usable);
+        let offered = photos::offered(&usable, &week.photos, &crate::photo_groups::set_aside(&self.call).await?);
+        Ok(Gathered { week, offered })
+    }
+
+    /// The facts, then the ideas and whatever else the rules would consider, and the holidays from `first` on.
+    async fn sources(&self, candidates: Vec<Candidate>, today: Date, first: Date) -> Result<Vec<Source>, ApiError> {
+        let (engine, mut sources) = (&*self.call.engine, Vec::new());
+        if let Some(persona) = self.call.persona() {
+            let mut facts = engine_assistant::facts::stored(engine, persona).await?;
+            facts.retain(|fact| fact.text.kind != FactKind::Avoid);
+            facts.sort_by_key(|fact| (fact.created_at, fact.id));
+            for fact in facts {
+                let stored = engine.time_zone().to_datetime(fact.updated_at).date();
+                sources.push(Source::new(of_fact(fact), stored, (None, None)));
+            }
+        }
+        // an idea that has a draft is no candidate any more
+        for entry in self.history.iter().filter(|entry| entry.is_untouched() && entry.proposal.topic.idea.is_some()) {
+            let first = entry.planned.proposals.first().unwrap_or(&entry.proposal);
+            sources.push(Source::new(first.topic.clone(), today, (None, None)));
+        }
+        let is_new = |candidate: &Candidate| match candidate.topic.kind {
+            TopicKind::Fact | TopicKind::Audience => false,
+            TopicKind::TopPost => candidate.topic.needs_writing,
+            _ => true,
+        };
+        let mut others: Vec<Candidate> = candidates.into_iter().filter(is_new).collect();
+        // a long board of ideas must not crowd out the rest
+        others.sort_by_key(|one| one.topic.kind == TopicKind::Idea && !one.pinned);
+        let others = others.into_iter().take(OTHER_SOURCES_MAX);
+        sources.extend(others.map(|one| Source::new(self.with_whole_article(one.topic), today, (one.first, one.last))));
+        if let Some(persona) = self.call.persona() {
+            let coming = engine_planning::dates::coming(
+                &self.call,
+                persona,
+                first,
+                first.saturating_add(7.days()),
+                &self.language,
+            )
+            .await?;
+            sources.extend(coming.iter().map(|(day, name)| Source::holiday(name, *day, today)));
+        }
+        Ok(sources)
+    }
+
+    fn decisions(&self) -> Vec<(Format, usize, usize)> {
+        let count = |format: &Format| {
+            let label = format_name(&self.call.engine, *format);
+            let entries = || self.history.iter().filter(|entry| entry.post.draft.labels.contains(label));
+            let kept = entries().filter(|entry| !entry.post.deleted && !entry.is_untouched()).count();
+            (*format, kept, entries().filter(|entry| entry.is_discarded()).count())
+        };
+        Format::ALL
+            .iter()
+            .map(count)
+            .filter(|(_, kept, discarded)| *discarded > 0 && kept + discarded >= DECISIONS_MIN)
+            .collect()
+    }
+}

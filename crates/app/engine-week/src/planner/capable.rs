@@ -1,0 +1,84 @@
+//! Has the chosen model plan from the brief. [`Conversation`] does the talking.
+
+use std::sync::Arc;
+
+use assistant::week::looks::Remarks;
+use assistant::week::{Plan, Post, Week, assign, follow_up};
+use contract::ApiError;
+use engine_assistant::ai::conversation::Conversation;
+use engine_assistant::ai::model::Model;
+use engine_core::blocking::blocking;
+
+use super::Planner;
+use super::brief::numbers;
+use super::slots::Place;
+use super::steps::{CheckedPlan, check};
+
+/// Tokens of one post in an answer, with room to spare.
+const POST_TOKENS: u32 = 650;
+
+impl Planner {
+    /// Asks for a post in each place, and once more for those that are missing or doubtful. `None` if the model isn't capable.
+    #[boxed::boxed]
+    pub(super) async fn ask_for_plan(
+        &self,
+        model: &Model,
+        week: Week,
+        places: &[Place],
+    ) -> Result<Option<CheckedPlan>, ApiError> {
+        if week.sources.is_empty() {
+            return Ok(None);
+        }
+        let week = Arc::new(week);
+        let shared = Arc::clone(&week);
+        let brief = blocking(move || shared.brief()).await?;
+        let answer_tokens = POST_TOKENS.saturating_mul(u32::try_from(places.len() + 1).unwrap_or(u32::MAX));
+        let Some(mut conversation) = Conversation::prepare(&self.call.engine, model, brief, answer_tokens).await?
+        else {
+            return Ok(None);
+        };
+        let contact_sheet = engine_cards::contact_sheet(&self.call, numbers(&week)).await?;
+        let Some(answer) = conversation.first_answer(contact_sheet).await? else { return Ok(None) };
+
+        let plan = read(answer).await?;
+        let first = check(week, Remarks::of(&plan), in_places(plan.posts, places)).await?;
+        let failed = first.failures();
+        let has_mostly_failed = 2 * failed.len() > first.placed.len();
+        if first.placed.is_empty() || (model.local && has_mostly_failed) {
+            conversation.give_up();
+            return Ok(None);
+        }
+
+        let is_missing = |place: &&Place| plan.is_incomplete && first.post_in(place).is_none();
+        let missing: Vec<_> = places.iter().filter(is_missing).map(|place| place.slot.when.local).collect();
+        let Some(request) = follow_up(&first.week.code, &missing, &failed) else { return Ok(Some(first)) };
+        let Some(answer) = conversation.follow_up(request).await else { return Ok(Some(first)) };
+        let Ok(second) = read(answer).await else { return Ok(Some(first)) };
+        let posts = corrected(&first, second.posts, places);
+        check(first.week, first.remarks, posts).await.map(Some)
+    }
+}
+
+/// An unreadable answer is a plan without posts.
+async fn read(answer: String) -> Result<Plan, ApiError> {
+    blocking(move || Plan::read(&answer).unwrap_or_default()).await
+}
+
+fn in_places(posts: Vec<Post>, places: &[Place]) -> Vec<(Place, Post)> {
+    let slots: Vec<_> = places.iter().map(|place| place.slot.when.local).collect();
+    let filled = places.iter().zip(assign::requested(posts, &slots));
+    filled.filter_map(|(place, post)| Some((place.clone(), post?))).collect()
+}
+
+/// The first answer's posts, with the second answer's for those that were missing or doubtful.
+fn corrected(first: &CheckedPlan, mut second: Vec<Post>, places: &[Place]) -> Vec<(Place, Post)> {
+    let mut posts = Vec::new();
+    for place in places {
+        let earlier = first.post_in(place);
+        let has_passed = earlier.is_some_and(|one| one.checked.problems.is_empty());
+        let correction = if has_passed { None } else { assign::take_for(&mut second, place.slot.when.local) };
+        let post = correction.or_else(|| earlier.map(|one| one.post.clone()));
+        posts.extend(post.map(|post| (place.clone(), post)));
+    }
+    posts
+}

@@ -1,0 +1,225 @@
+//! `draft_week`: a capable model plans the week. Otherwise rules make the drafts, and a small model rewords them one by one.
+
+use std::collections::VecDeque;
+use std::ops::Range;
+
+use contract::ApiError;
+use contract::models::ModelFault;
+use contract::week_brief::WeekImported;
+use contract::week_plan::{DraftWeek, Shortfall, Topic, WeekDrafted};
+use domain::id::{AccountId, MediaId, PersonaId, PostId};
+use domain::job::plus;
+use domain::mutation::Since;
+use domain::{Mutation, Reject};
+use engine_assistant::ai::conversation::has_capable_model;
+use engine_assistant::ai::jobs::Job;
+use engine_assistant::ai::model::Model;
+use engine_assistant::ai::writer::{Writer, Written};
+use engine_core::dispatch::{Call, handler};
+use jiff::Timestamp;
+use tokio::sync::Mutex;
+
+use super::runs::{Cancellation, Progress, Run};
+use super::slots::{Place, Slot};
+use super::stored::{self, Entry};
+use super::{DAY_S, Planner, brief, check_accounts, own, persona_of, proposal, slots, steps};
+
+#[handler]
+async fn draft_week(call: &Call, command: DraftWeek) -> Result<WeekDrafted, ApiError> {
+    let (engine, persona) = (&*call.engine, persona_of(call, command.persona).await?);
+    let call = &call.for_persona(Some(persona)).await?;
+    check_accounts(call, &command.accounts)?;
+    let week = slots::week(engine, command.from)?;
+    let run = Run::of(engine, persona);
+    let cancellation = run.cancellation();
+    let _one_at_a_time = run.planning.lock().await;
+    let progress = run.start(engine, persona);
+    own::give_accounts(call, persona).await?;
+    let drafting = Drafting { call, persona, progress: &progress, cancellation: &cancellation };
+    let mut result = WeekDrafted::default();
+    let mut model = None;
+    let planned = drafting.plan(&command, &week, &mut model, &mut result).await;
+    if !command.write_only && !matches!(planned, Ok(true)) {
+        let _choosing = run.choosing.lock().await;
+        (result.added, result.shortfall) = drafting.fill(&command.accounts, &week).await?;
+    }
+    progress.report(|progress| progress.shortfall = result.shortfall);
+    result.stopped = match planned {
+        Ok(true) => None,
+        Ok(false) => drafting.write(model, &mut result.written).await.err(),
+        Err(error) => Some(error),
+    };
+    progress.report(|progress| progress.stopped.clone_from(&result.stopped));
+    Ok(result)
+}
+
+struct Pending {
+    slot: Slot,
+    topic: Topic,
+    photo: Option<MediaId>,
+}
+
+struct Drafting<'a> {
+    call: &'a Call,
+    persona: PersonaId,
+    progress: &'a Progress<'a>,
+    cancellation: &'a Cancellation,
+}
+
+impl Drafting<'_> {
+    async fn open_model(&self, job: &Job<'_>) -> Result<Model, ApiError> {
+        let opening = Box::pin(Model::open(&self.call.engine, Some(self.persona)));
+        self.cancellation.run(Box::pin(job.run(opening))).await
+    }
+
+    /// Has a capable model plan the free slots and those of unwritten drafts. Returns whether it did, and leaves `model` open.
+    #[boxed::boxed]
+    async fn plan(
+        &self,
+        command: &DraftWeek,
+        days: &Range<Timestamp>,
+        model: &mut Option<Model>,
+        result: &mut WeekDrafted,
+    ) -> Result<bool, ApiError> {
+        let (engine, persona) = (&*self.call.engine, Some(self.persona));
+        if !has_capable_model(engine).await? {
+            return Ok(false);
+        }
+        let planner = Planner::new(self.call, persona, &command.accounts, days.start).await?;
+        let candidates = planner.candidates(planner.first_day()).await?;
+        let days = if command.write_only { engine.now()..plus(engine.now(), 21 * DAY_S) } else { days.clone() };
+        let mut places = planner.places(&days, &candidates, Entry::is_unwritten).await?;
+        places.retain(|place| place.entry.is_some() || !command.write_only);
+        places.truncate(brief::SLOTS_MAX);
+        if places.is_empty() {
+            return Ok(false);
+        }
+        let week = planner.week(&places, candidates).await?.for_writer();
+        let job = Job::begin(engine, None)?;
+        let model = model.insert(self.open_model(&job).await?);
+        let Some(planned) = self.cancellation.run(planner.ask_for_plan(model, week, &places)).await? else {
+            return Ok(false);
+        };
+        let (run, mut stored) = (Run::of(engine, self.persona), WeekImported::default());
+        let is_filled = |place: &Place| place.entry.is_some() || planned.post_in(place).is_some();
+        result.shortfall = (!places.iter().all(is_filled)).then_some(Shortfall::NoTopics);
+        let _choosing = run.choosing.lock().await;
+        let designed = steps::design(&planner, planned, &model.name, &mut stored).await?;
+        steps::store(&planner, designed, None, &mut stored).await?;
+        result.written = u32::try_from(stored.added.len()).unwrap_or(u32::MAX);
+        stored.added.retain(|post| planner.history.iter().all(|entry| entry.post.id != *post));
+        result.added = stored.added;
+        Ok(true)
+    }
+
+    #[boxed::boxed]
+    async fn fill(
+        &self,
+        accounts: &[AccountId],
+        week: &Range<Timestamp>,
+    ) -> Result<(Vec<PostId>, Option<Shortfall>), ApiError> {
+        let mut planner = Planner::new(self.call, Some(self.persona), accounts, week.start).await?;
+        let mut slots = planner.free_slots(week).await?;
+        let candidates = planner.candidates(planner.first_day()).await?;
+        planner.make_room(&mut slots, &candidates, week);
+        if slots.is_empty() {
+            return Ok((Vec::new(), Some(Shortfall::NoFreeSlots)));
+        }
+        let topics = planner.choose(slots.iter().map(|slot| slot.when.local).collect(), candidates).await?;
+        let shortfall = topics.contains(&None).then_some(Shortfall::NoTopics);
+        let (writer, mut queue) = (planner.writer().await?, VecDeque::new());
+        for (slot, topic) in slots.into_iter().zip(topics) {
+            queue.extend(topic.map(|topic| Pending { photo: planner.take_photo(&topic), slot, topic }));
+        }
+        planner.times.extend(queue.iter().map(|pending| pending.slot.when.local));
+        // drawing cards takes most of the time, and two can be drawn at once
+        let queue = Mutex::new(queue);
+        let (one, other) = tokio::join!(self.add(&planner, &writer, &queue), self.add(&planner, &writer, &queue));
+        let mut added = [one?, other?].concat();
+        added.sort_unstable();
+        Ok((added.into_iter().map(|(_, post)| post).collect(), shortfall))
+    }
+
+    /// Stores drafts until the queue is empty, and returns them with their times.
+    #[boxed::boxed]
+    async fn add(
+        &self,
+        planner: &Planner,
+        writer: &Writer,
+        queue: &Mutex<VecDeque<Pending>>,
+    ) -> Result<Vec<(Timestamp, PostId)>, ApiError> {
+        let (engine, mut added) = (&*self.call.engine, Vec::new());
+        while !self.cancellation.is_cancelled() {
+            let Some(Pending { slot, topic, photo }) = queue.lock().await.pop_front() else { break };
+            let post = stored::next_id(engine, self.persona, slot.at).await?;
+            let written = writer.plain(&topic);
+            let variation = planner.times.variation(slot.when.local);
+            let drafted = planner.draft(topic, written, photo, variation, &slot.accounts).await?;
+            if stored::add(engine, post, slot.when, drafted).await?.is_some() {
+                added.push((slot.at, post));
+                self.progress.report(|_| ());
+            }
+        }
+        Ok(added)
+    }
+
+    /// Has the model write each unwritten draft, the soonest first, and counts those that it wrote.
+    #[boxed::boxed]
+    async fn write(&self, model: Option<Model>, count: &mut u32) -> Result<(), ApiError> {
+        let (engine, persona) = (&*self.call.engine, Some(self.persona));
+        if self.cancellation.is_cancelled() {
+            return Err(ModelFault::Cancelled.into());
+        }
+        let mut unwritten = stored::since(engine, persona, plus(engine.now(), -DAY_S)).await?;
+        unwritten
+            .retain(|entry| entry.is_unwritten() && !entry.proposal.topic.is_own() && entry.time.at > engine.now());
+        if unwritten.is_empty() {
+            return Ok(());
+        }
+        let job = Job::begin(engine, None)?;
+        self.progress.report(|progress| progress.total = u32::try_from(unwritten.len()).unwrap_or(u32::MAX));
+        let model = match model {
+            Some(model) => model,
+            None => self.open_model(&job).await?,
+        };
+        let mut accounts: Vec<AccountId> = unwritten.iter().flat_map(Entry::accounts).collect();
+        accounts.sort_unstable();
+        accounts.dedup();
+        let planner = Planner::new(self.call, persona, &accounts, engine.now()).await?;
+        let (writer, mut others) = (planner.writer().await?, planner.other_texts());
+        for listed in unwritten {
+            let post = listed.post.id;
+            if let Some(entry) = stored::find(engine, post).await?.filter(Entry::is_unwritten) {
+                self.progress.report(|progress| progress.writing = Some(post));
+                let (topic, day) = (&entry.proposal.topic, entry.time.local.date());
+                let writing = Box::pin(writer.write(engine, &model, topic, day, &others, &job));
+                let written = self.cancellation.run(writing).await?;
+                if !written.model.is_empty() && !written.text.trim().is_empty() {
+                    others.push(written.text.clone());
+                    *count += u32::from(planner.rewrite(&entry, written).await?);
+                }
+            }
+            self.progress.report(|progress| (progress.done, progress.writing) = (progress.done + 1, None));
+        }
+        Ok(())
+    }
+}
+
+impl Planner {
+    /// Stores the model's text, unless somebody has touched the draft since it was `asked` for.
+    #[boxed::boxed]
+    async fn rewrite(&self, asked: &Entry, written: Written) -> Result<bool, ApiError> {
+        let (engine, post) = (&*self.call.engine, asked.post.id);
+        let is_same = |entry: &Entry| entry.is_unwritten() && entry.proposal == asked.proposal;
+        let Some(entry) = stored::find(engine, post).await?.filter(is_same) else { return Ok(false) };
+        let mut draft = entry.post.draft.clone();
+        self.set_text(&mut draft, &written);
+        entry.propose(engine, proposal(&draft, entry.proposal.topic.clone(), written, entry.proposal.picture)).await?;
+        // refused rather than merged with a colleague's text
+        let since = Some(Box::new(Since::exactly(entry.post.draft)));
+        match engine.mutate(Mutation::EditDraft { post, read: entry.post.version, draft, since }).await {
+            Err(error) if matches!(error.reject.as_deref(), Some(Reject::Stale { .. } | Reject::NotFound)) => Ok(false),
+            done => done.map(|_| true),
+        }
+    }
+}

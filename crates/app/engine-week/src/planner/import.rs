@@ -1,0 +1,58 @@
+//! `import_week_plan`: takes a pasted answer through the five [`steps`], and says what to ask its writer next.
+
+use assistant::week::follow_up;
+use contract::ApiError;
+use contract::week_brief::{ImportWeekPlan, WeekImported};
+use engine_core::dispatch::{Call, handler};
+
+use super::runs::Run;
+use super::steps::{self, Assigned};
+use super::{Planner, check_accounts, notes, persona_of};
+
+#[handler]
+async fn import_week_plan(call: &Call, command: ImportWeekPlan) -> Result<WeekImported, ApiError> {
+    import_plan(call, command, None).await
+}
+
+/// Its drafts get `label`.
+///
+/// # Errors
+/// The answer has no whole post or is for another persona, or the workspace can't be read or written.
+#[boxed::boxed]
+pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&str>) -> Result<WeekImported, ApiError> {
+    let engine = &*call.engine;
+    let persona = persona_of(call, command.persona).await?;
+    let call = &call.for_persona(Some(persona)).await?;
+    let ImportWeekPlan { text, accounts, model, .. } = command;
+    check_accounts(call, &accounts)?;
+
+    let answer = steps::parse(engine, persona, text, &model).await?;
+
+    let run = Run::of(engine, persona);
+    let _choosing = run.choosing.lock().await;
+    let mut planner = Planner::new(call, Some(persona), &accounts, answer.start(engine)?).await?;
+    if let Some(piece) = answer.piece() {
+        planner.choose_piece(piece).await?;
+    }
+    let mut result = WeekImported::default();
+    let Assigned { week, posts, missing } = steps::assign(&planner, &answer, &mut result).await?;
+
+    let checked = steps::check(week, answer.remarks(), posts).await?;
+    // without a code, only its quotations and its earlier drafts show whose plan it is
+    if answer.plan.code.is_none() && checked.quotes_no_source() && result.unchanged == 0 {
+        return Err(steps::for_other_persona(engine));
+    }
+    result.notes.extend(checked.left_out.iter().map(|post| notes::left_out(engine, post)));
+    result.notes.extend(answer.plan.superseded.iter().map(|post| notes::superseded(engine, post)));
+    result.follow_up = follow_up(answer.code().unwrap_or(&checked.week.code), &missing, &checked.failures());
+
+    let designed = steps::design(&planner, checked, &answer.writer, &mut result).await?;
+
+    steps::store(&planner, designed, label, &mut result).await?;
+
+    if answer.plan.is_incomplete {
+        result.notes.push(notes::incomplete(engine, missing.len()));
+    }
+    result.left_over = answer.plan.left_over;
+    Ok(result)
+}

@@ -1,0 +1,345 @@
+//! Plans a week as drafts in the calendar (ADR 187). [`Planner`] holds what is known about the persona.
+//!
+//! A writer gets a [`brief`], and its answer takes the five [`steps`]. The answer is pasted ([`import`]) or comes from the
+//! connected model ([`capable`]). Without a writer, the rules [`fill`] the week.
+
+mod articles;
+mod brief;
+mod capable;
+mod commands;
+mod compose;
+mod events;
+mod fill;
+mod import;
+mod lessons;
+mod name;
+mod notes;
+mod own;
+mod photos;
+mod pictures;
+mod piece;
+mod preview;
+mod reminder;
+mod replace;
+mod runs;
+mod schedule;
+mod slots;
+pub(crate) mod sources;
+mod steps;
+mod stored;
+
+use assistant::by_rules::{Photos, format_of, preferences};
+use contract::ApiError;
+use contract::week_plan::{Lesson, Topic, TopicKind};
+use domain::account::Account;
+use domain::document::Typed;
+use domain::document::audience::Audience;
+use domain::document::campaign::Campaign;
+use domain::document::fact::Fact;
+use domain::document::planned_draft::{Format, PictureKind, Proposal};
+use domain::document::website::Website;
+use domain::id::{AccountId, MediaId, PersonaId};
+use domain::job::{DAY_S, plus};
+use domain::network::options::{self, OptionProblem};
+use domain::post::{Content, Draft, Post, Target};
+use domain::text::Rule;
+use domain::{Key, Record, Reject};
+use engine_assistant::ai::bad_request;
+use engine_assistant::ai::jobs::Job;
+use engine_assistant::ai::model::Model;
+use engine_assistant::ai::writer::{Writer, Written};
+use engine_core::dispatch::Call;
+use engine_core::engine::Engine;
+use engine_core::errors::storage;
+use engine_planning::campaigns::tag_for_campaign;
+use engine_planning::ideas::draft_of;
+use jiff::Timestamp;
+use jiff::civil::Date;
+
+pub use self::import::import_plan;
+pub use self::own::{OwnWords, draft_own_words};
+pub use self::reminder::remind;
+use self::stored::{Entry, Times};
+
+/// A topic or a photo is used again only after this long.
+const REST_S: i64 = 21 * DAY_S;
+/// How far back the plan remembers what it proposed.
+const HISTORY_S: i64 = 180 * DAY_S;
+/// Of a busy persona's posts, the nearest ones are compared.
+const POSTS_MAX: usize = 300;
+
+/// Everything that is known about a persona for planning around one time.
+struct Planner {
+    /// Limited to the persona.
+    call: Call,
+    around: Timestamp,
+    /// An empty draft with the accounts, the audience and the link tags.
+    blank: Draft,
+    accounts: Vec<Account>,
+    audiences: Vec<Audience>,
+    website: Website,
+    /// An ISO 639-1 code, for comparing words.
+    language: String,
+    history: Vec<Entry>,
+    /// The scheduled and published posts around that time.
+    posts: Vec<Post>,
+    lessons: Vec<Lesson>,
+    /// The photos that the rules may still choose.
+    library: Photos,
+    times: Times,
+    /// The one long piece that it plans from.
+    piece: Option<Typed<Fact>>,
+}
+
+impl Planner {
+    /// Without `accounts`, it plans for the persona's.
+    #[boxed::boxed]
+    async fn new(
+        call: &Call,
+        persona: Option<PersonaId>,
+        accounts: &[AccountId],
+        around: Timestamp,
+    ) -> Result<Self, ApiError> {
+        let call = call.for_persona(persona).await?;
+        let engine = &call.engine;
+        let mut blank = draft_of(&call, persona).await?;
+        let own: Vec<AccountId> = blank.targets.iter().map(|target| target.account).collect();
+        let mut known = engine.accounts().await?;
+        let wanted = if accounts.is_empty() { own.as_slice() } else { accounts };
+        let mut chosen: Vec<Account> = wanted.iter().filter_map(|id| known.remove(id)).collect();
+        chosen.retain(|account| !account.removed);
+        if accounts.is_empty() && chosen.iter().any(takes_planned_posts) {
+            chosen.retain(takes_planned_posts);
+        }
+        blank.targets = chosen.iter().map(|account| Target { account: account.id, variant: None }).collect();
+
+        let mut audiences = engine.documents::<Audience>().await?;
+        audiences.retain(|audience| persona.is_some_and(|persona| audience.text.personas.contains(&persona)));
+        blank.audience = audiences.first().map(|audience| audience.id);
+        let audiences: Vec<Audience> = audiences.into_iter().map(|audience| audience.text).collect();
+        let (mut website, mut history) = (Website::default(), Vec::new());
+        let mut times = Times::default();
+        if let Some(id) = persona {
+            times = Times::read(engine, id).await?;
+            website = engine.document::<Website>(Website::id_of(id)).await?.map(|one| one.text).unwrap_or_default();
+            history = stored::since(engine, persona, plus(engine.now(), -HISTORY_S)).await?;
+        }
+        let language = sources::language(&call, &audiences).await?;
+        let learned = lessons::learned(&call, &history, &language).await?.0;
+        let lessons = learned.into_iter().map(|one| one.lesson).collect();
+        let posts = posts_around(&call, around).await?;
+        let usable = photos::usable(&call, &website, photos::in_use(&posts, &history, around, &[])).await?;
+        let library = photos::for_rules(&usable, &language).await?;
+        Ok(Self {
+            call,
+            around,
+            blank,
+            accounts: chosen,
+            audiences,
+            website,
+            language,
+            history,
+            posts,
+            lessons,
+            library,
+            times,
+            piece: None,
+        })
+    }
+
+    fn account_ids(&self) -> Vec<AccountId> {
+        self.accounts.iter().map(|account| account.id).collect()
+    }
+
+    async fn writer(&self) -> Result<Writer, ApiError> {
+        Writer::new(&self.call.engine, self.call.persona(), &self.account_ids(), preferences(&self.lessons)).await
+    }
+
+    /// A whole draft about a topic, with its picture. With `only`, it goes to no other accounts.
+    #[boxed::boxed]
+    async fn draft(
+        &self,
+        mut topic: Topic,
+        mut written: Written,
+        photo: Option<MediaId>,
+        variation: u16,
+        only: &[AccountId],
+    ) -> Result<(Draft, Proposal), ApiError> {
+        if written.text.trim().is_empty() {
+            (topic.needs_writing, written.text) = (true, starting_text(&topic));
+        }
+        let mut draft = self.empty_draft(&topic, only).await?;
+        let format = format_of(&topic, &self.language);
+        self.label(&mut draft, format);
+        self.set_text(&mut draft, &written);
+        let mut picture = self.picture_by_rules(&draft, &topic, photo, &written.headline).await?;
+        picture.design.variation = variation;
+        let shown = self.illustrate(&mut draft, &picture, &topic.source.title).await;
+        if shown.photos.is_empty() {
+            self.suggest_photo(&mut topic, format, "");
+        }
+        let proposal = proposal(&draft, topic, written, shown.kind);
+        Ok((draft, proposal))
+    }
+
+    /// With the topic's title and labels. With `only`, it goes to no other accounts.
+    async fn empty_draft(&self, topic: &Topic, only: &[AccountId]) -> Result<Draft, ApiError> {
+        let mut draft = Draft { title: topic.source.title.clone(), ..self.blank.clone() };
+        draft.targets.retain(|target| only.is_empty() || only.contains(&target.account));
+        let engine = &self.call.engine;
+        if let Some(idea) = topic.idea
+            && let Record::Idea(idea) = engine.record(Key::Idea(idea)).await?
+        {
+            draft.labels.extend(idea.text.tags.into_iter().take(Draft::LABELS_MAX));
+        }
+        if let Some(campaign) = topic.campaign {
+            draft.labels.extend(engine.document::<Campaign>(campaign).await?.map(|campaign| campaign.text.label));
+        }
+        tag_for_campaign(engine, None, &mut draft).await?;
+        Ok(draft)
+    }
+
+    fn label(&self, draft: &mut Draft, format: Option<Format>) {
+        let format = format.filter(|_| draft.labels.len() < Draft::LABELS_MAX - 1);
+        draft.labels.extend(format.map(|format| format_name(&self.call.engine, format).to_owned()));
+    }
+
+    /// Replaces the text for each account, keeps the pictures, and marks the draft if a model wrote it.
+    fn set_text(&self, draft: &mut Draft, written: &Written) {
+        let is_carousel = draft.labels.contains(format_name(&self.call.engine, Format::Steps));
+        let set = |content: &mut Content, text: &str| {
+            if let Some(part) = content.parts.first_mut() {
+                text.clone_into(&mut part.text);
+            }
+            // only a carousel's thread says more than the text
+            if !is_carousel {
+                content.parts.truncate(1);
+            }
+        };
+        set(&mut draft.base, &written.text);
+        for target in &mut draft.targets {
+            let network = self.accounts.iter().find(|one| one.id == target.account).map(|one| one.network);
+            let version = written.versions.iter().find(|(of, _)| Some(*of) == network);
+            let mut content = target.variant.take().unwrap_or_else(|| draft.base.clone());
+            set(&mut content, version.map_or(&written.text, |(_, text)| text));
+            target.variant = Some(content).filter(|content| *content != draft.base);
+        }
+        if !written.model.is_empty() {
+            draft.note_model(&written.model);
+        }
+    }
+
+    /// The texts that a new one must not resemble: what the model wrote for the open drafts.
+    fn other_texts(&self) -> Vec<String> {
+        let open = self.history.iter().filter(|entry| entry.is_open() && !entry.proposal.model.is_empty());
+        open.map(|entry| entry.proposal.text.clone()).collect()
+    }
+
+    /// Has the model write one post.
+    #[boxed::boxed]
+    async fn write(&self, writer: &Writer, topic: &Topic, day: Date, others: &[String]) -> Result<Written, ApiError> {
+        let engine = &*self.call.engine;
+        let job = Job::begin(engine, None)?;
+        let model = job.run(Box::pin(Model::open(engine, self.call.persona()))).await?;
+        Box::pin(writer.write(engine, &model, topic, day, others, &job)).await
+    }
+
+    /// As [`Planner::write`]. Without a model that works, the text is the source's own words.
+    async fn write_or_quote(&self, topic: &Topic, day: Date) -> Result<Written, ApiError> {
+        let writer = self.writer().await?;
+        Ok(self.write(&writer, topic, day, &self.other_texts()).await.unwrap_or_else(|_| writer.plain(topic)))
+    }
+}
+
+/// One draft, which isn't stored, about `topic` or else about the best unused one. `None` if there is no such topic, or
+/// if `topic` needs writing and no model wrote it.
+///
+/// # Errors
+/// The persona doesn't exist, or the workspace can't be read. A model that is missing or fails is no error.
+#[boxed::boxed]
+pub async fn draft_about(
+    call: &Call,
+    persona: Option<PersonaId>,
+    accounts: &[AccountId],
+    topic: Option<Topic>,
+) -> Result<Option<Draft>, ApiError> {
+    let now = call.engine.now();
+    let local = call.engine.time_zone().to_datetime(now);
+    let mut planner = Planner::new(call, persona, accounts, now).await?;
+    let is_given = topic.is_some();
+    let topic = match topic {
+        Some(topic) => Some(topic),
+        None => planner.topics(vec![local]).await?.pop().flatten(),
+    };
+    let Some(mut topic) = topic else { return Ok(None) };
+    topic.source.title = assistant::by_rules::shortened(&topic.source.title, Draft::TITLE_MAX);
+    let written = planner.write_or_quote(&topic, local.date()).await?;
+    if is_given && written.text.is_empty() {
+        return Ok(None);
+    }
+    let photo = planner.take_photo(&topic);
+    // it has no slot
+    let variation = local.date().day_of_year().unsigned_abs();
+    Ok(Some(planner.draft(topic, written, photo, variation, &[]).await?.0))
+}
+
+/// The persona that was named, or that the call is for, or the only one.
+pub(crate) async fn persona_of(call: &Call, named: Option<PersonaId>) -> Result<PersonaId, ApiError> {
+    if let Some(persona) = named.or(call.persona()) {
+        return call.for_persona(Some(persona)).await.map(|_| persona);
+    }
+    let mut personas = call.engine.store.personas().await.map_err(storage)?;
+    personas.retain(|persona| !persona.deleted);
+    match personas.as_slice() {
+        [only] => Ok(only.id),
+        _ => Err(bad_request("Name the `persona` to plan for.")),
+    }
+}
+
+fn check_accounts(call: &Call, accounts: &[AccountId]) -> Result<(), ApiError> {
+    match accounts.iter().find(|account| !call.has_account(**account)) {
+        Some(account) => Err(Reject::AccountOfOtherPersona { account: *account }.into()),
+        None => Ok(()),
+    }
+}
+
+/// The label of a format's drafts.
+fn format_name(engine: &Engine, format: Format) -> &'static str {
+    engine_insights::best_times::format_label(engine.texts().language, format)
+}
+
+/// An account that needs a video, or a choice such as a board, would keep every post from being scheduled.
+fn takes_planned_posts(account: &Account) -> bool {
+    let violations = options::violations_for(account, &Content::text("Text"));
+    account.rules().row(Rule::VideoNeeded).is_none()
+        && violations.iter().all(|violation| violation.problem != OptionProblem::Missing)
+}
+
+async fn posts_around(call: &Call, around: Timestamp) -> Result<Vec<Post>, ApiError> {
+    let (store, filter) = (&call.engine.store, call.post_filter());
+    let rows = store.posts_between(plus(around, -REST_S), plus(around, 7 * DAY_S + REST_S), &filter).await;
+    let mut rows = rows.map_err(storage)?;
+    rows.sort_by_key(|row| row.due_at.map(|at| at.as_second().abs_diff(around.as_second())));
+    let ids: Vec<_> = rows.iter().take(POSTS_MAX).map(|row| row.id).collect();
+    Ok(store.posts(&ids).await.map_err(storage)?.into_values().collect())
+}
+
+/// Where the user starts if nobody has written the post. A campaign's brief and other people's headlines stay out of it.
+fn starting_text(topic: &Topic) -> String {
+    let source = &topic.source;
+    let is_own = matches!(topic.kind, TopicKind::Idea | TopicKind::TopPost) && !source.text.trim().is_empty();
+    let text = if is_own { source.text.trim() } else { source.title.as_str() };
+    if text.contains(&source.link) { text.to_owned() } else { format!("{text}\n\n{}", source.link) }
+}
+
+fn proposal(draft: &Draft, topic: Topic, written: Written, picture: Option<PictureKind>) -> Proposal {
+    Proposal {
+        topic,
+        text: written.text.chars().take(Proposal::TEXT_MAX).collect(),
+        hash: Proposal::hash_of(draft),
+        picture,
+        model: written.model.chars().take(Draft::MODEL_MAX).collect(),
+        problems: written.problems,
+        warnings: written.warnings,
+    }
+}

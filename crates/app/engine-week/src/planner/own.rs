@@ -1,0 +1,238 @@
+//! Drafts in the owner's own words: an answer, a line about photos, or a passage of a long piece. They need no model.
+
+use assistant::by_rules::{card, shortened};
+use assistant::week::looks::Picture;
+use assistant::week::{Post, Week};
+use contract::ApiError;
+use contract::assistant::Source;
+use contract::week_plan::{PictureKind, Topic, TopicKind};
+use domain::Reject;
+use domain::document::planned_draft::Format;
+use domain::id::{MediaId, PersonaId, PostId};
+use domain::image_cards::Fields;
+use domain::post::{Card, Draft, Image};
+use engine_assistant::ai::writer::{Writer, Written};
+use engine_core::dispatch::Call;
+use engine_core::errors::storage;
+use jiff::ToSpan as _;
+use jiff::civil::Date;
+
+use super::runs::Run;
+use super::slots::{self, Place};
+use super::{Planner, format_name, stored};
+
+/// What every network with several pictures takes.
+const PHOTOS_MAX: usize = 4;
+/// A post for a day goes out at most this many days before it.
+const EARLY_DAYS: i64 = 6;
+/// Characters of a title that is taken from the text.
+const TITLE_MAX: usize = 70;
+/// Characters below a card's headline.
+const ON_CARD_MAX: usize = 180;
+/// Characters of an answer's first sentence, which the card shows large.
+const ANSWER_MAX: usize = 280;
+const REASON_MAX: usize = 500;
+
+#[derive(Debug, Clone, Default)]
+pub struct OwnWords {
+    /// For the calendar and the card. By default, the text's start.
+    pub title: String,
+    /// The post, word for word.
+    pub text: String,
+    /// For the networks that `text` is too long for. Without it, they get a thread.
+    pub short: String,
+    /// What it answers or is a part of. It isn't published.
+    pub context: String,
+    /// Why there is this draft, in the user's language.
+    pub reason: String,
+    /// By default, the home page.
+    pub link: String,
+    /// The best first. Without any, it gets a card, with a photo of its subject if the library has one.
+    pub photos: Vec<MediaId>,
+    pub format: Option<Format>,
+    /// It goes out on this day or shortly before it. By default, it gets the next free slot.
+    pub day: Option<Date>,
+    /// The model that suggested the text, if one did.
+    pub model: String,
+}
+
+#[derive(Debug, Clone, Default)]
+pub struct OwnDrafts {
+    /// One for each item, in their order.
+    pub posts: Vec<PostId>,
+    /// To take it all back, pass each to `undo`, in this order.
+    pub undo: Vec<u64>,
+}
+
+/// Stores each item as a planned draft. One that has a draft already gets no second one.
+///
+/// # Errors
+/// The persona doesn't exist, or the workspace can't be read or written.
+#[boxed::boxed]
+pub async fn draft_own_words(call: &Call, persona: PersonaId, all: Vec<OwnWords>) -> Result<OwnDrafts, ApiError> {
+    let engine = &*call.engine;
+    let run = Run::of(engine, persona);
+    let _choosing = run.choosing.lock().await;
+    let mut planner = Planner::new(call, Some(persona), &[], slots::week(engine, None)?.start).await?;
+    let today = planner.first_day();
+    let last = all.iter().filter_map(|own| own.day).fold(today, Date::max);
+    let mut free = planner.slots_ahead(all.len(), last).await?;
+    let (week, writer) = (planner.bare_week(today).await?, planner.writer().await?);
+    let (mut taken, mut result) = (Vec::from_iter(free.iter().map(|slot| slot.at)), OwnDrafts::default());
+    for own in all {
+        if let Some(post) = planner.draft_with(&own).await? {
+            result.posts.push(post);
+            continue;
+        }
+        let day = own.day.filter(|day| *day >= today);
+        let at = match day {
+            Some(day) => {
+                free.iter().rposition(|slot| (day.saturating_sub(EARLY_DAYS.days())..=day).contains(&slot.day()))
+            }
+            None => (!free.is_empty()).then_some(0),
+        };
+        let slot = at.map(|at| free.remove(at)).or_else(|| planner.extra_slot(day.unwrap_or(today), &taken));
+        let place = Place { slot: slot.ok_or(Reject::NotFound)?, entry: None };
+        taken.push(place.slot.at);
+        let fitting = if own.photos.is_empty() { planner.take_photo(&own.topic()) } else { None };
+        let (post, undo) = planner.put_own(own, fitting, &place, &week, &writer).await?;
+        planner.times.extend([place.slot.when.local]);
+        planner.history.extend(stored::find(engine, post).await?);
+        result.posts.push(post);
+        result.undo.splice(0..0, undo);
+    }
+    Ok(result)
+}
+
+/// Lays out again the untouched drafts that were made before the persona had an account.
+#[boxed::boxed]
+pub(super) async fn give_accounts(call: &Call, persona: PersonaId) -> Result<(), ApiError> {
+    let engine = &*call.engine;
+    let mut waiting = stored::since(engine, Some(persona), engine.now()).await?;
+    waiting
+        .retain(|entry| entry.is_untouched() && entry.proposal.topic.is_own() && entry.post.draft.targets.is_empty());
+    if waiting.is_empty() {
+        return Ok(());
+    }
+    let planner = Planner::new(call, Some(persona), &[], engine.now()).await?;
+    if planner.accounts.is_empty() {
+        return Ok(());
+    }
+    let (week, writer) = (planner.bare_week(planner.first_day()).await?, planner.writer().await?);
+    for entry in waiting {
+        let Some(Topic { source, origin, reason, .. }) = entry.own_words() else { continue };
+        let own = OwnWords {
+            title: source.title,
+            text: entry.post.draft.base.words(),
+            context: origin,
+            reason,
+            link: source.link,
+            photos: entry.own_photos().iter().map(|image| image.media).collect(),
+            format: Format::ALL
+                .iter()
+                .copied()
+                .find(|format| entry.post.draft.labels.contains(format_name(engine, *format))),
+            model: entry.proposal.model.clone(),
+            ..OwnWords::default()
+        };
+        let cards = engine_cards::cards_shown_by(engine, &entry.post.draft.images()).await?;
+        let on_card = cards.first().and_then(|found| found.card.text.slides.first()?.photo);
+        planner.put_own(own, on_card, &entry.into(), &week, &writer).await?;
+    }
+    Ok(())
+}
+
+/// Not every computer has a font for emoji, and a card without one would hold its post back.
+const fn is_drawable(letter: char) -> bool {
+    !matches!(letter, '\u{2300}'..='\u{2bff}' | '\u{200d}' | '\u{fe0f}' | '\u{1f000}'..='\u{1faff}')
+}
+
+/// The first sentence, and as many more as look good on a card.
+fn opening(answer: &str) -> Option<&str> {
+    let mut starts = meaning::sentences(answer).into_iter().filter_map(|sentence| answer.get(..sentence.end));
+    let first = starts.next().filter(|first| first.chars().count() <= ANSWER_MAX)?;
+    Some(starts.take_while(|start| start.chars().count() <= ON_CARD_MAX).last().unwrap_or(first))
+}
+
+impl OwnWords {
+    fn topic(&self) -> Topic {
+        let title = if self.title.trim().is_empty() {
+            shortened(&self.text, TITLE_MAX)
+        } else {
+            shortened(&self.title, Draft::TITLE_MAX)
+        };
+        let link = if self.link.len() <= Card::URL_MAX { self.link.clone() } else { String::new() };
+        let source =
+            Source { title, text: self.text.trim().chars().take(Topic::TEXT_MAX).collect(), link: link.clone() };
+        let (origin, reason) = (shortened(&self.context, Draft::TITLE_MAX), shortened(&self.reason, REASON_MAX));
+        Topic { kind: TopicKind::Idea, source, origin, url: link, reason, ..Topic::default() }
+    }
+}
+
+impl Planner {
+    /// A short text stands whole below its title, and a longer one with its first sentence. An answer is larger than its lead-in.
+    fn own_card(&self, topic: &Topic, writer: &Writer) -> Fields {
+        let (headline, mut below) = (writer.plain(topic).headline, topic.clone());
+        let body = topic.source.text.split_once("\n\n").filter(|(first, _)| first.starts_with(&topic.source.title));
+        let body = body.and_then(|(_, rest)| rest.split("\n\n").next());
+        body.unwrap_or(&topic.source.text).clone_into(&mut below.source.text);
+        let mut slide = card(&below, &headline, &self.language);
+        if let Some(body) = body.filter(|body| slide.template == "statement" && body.chars().count() <= ON_CARD_MAX) {
+            slide.fields.insert("text".to_owned(), body.to_owned());
+        }
+        let is_answer = topic.reason == self.call.engine.texts().questions.origin() && slide.template != "quote";
+        let answer = topic.source.text.split("\n\n").nth(1).filter(|_| is_answer);
+        if let Some(answer) = answer.and_then(opening) {
+            slide.fields = Fields::from([("headline".to_owned(), headline), ("answer".to_owned(), answer.to_owned())]);
+        }
+        slide.fields.values_mut().for_each(|words| words.retain(is_drawable));
+        slide.fields
+    }
+
+    /// The draft that was made from these words and photos. It may show a cropped copy.
+    async fn draft_with(&self, own: &OwnWords) -> Result<Option<PostId>, ApiError> {
+        let text = own.topic().source.text;
+        for entry in &self.history {
+            if entry.post.deleted
+                || !entry.planned.proposals.iter().any(|one| one.topic.is_own() && one.topic.source.text == text)
+            {
+                continue;
+            }
+            let files =
+                self.call.engine.store.media(&Vec::from_iter(entry.post.draft.images())).await.map_err(storage)?;
+            let mut shown =
+                files.iter().flat_map(|file| [Some(file.id), file.made_from.map(|made| made.media)]).flatten();
+            if own.photos.is_empty() || shown.any(|media| own.photos.contains(&media)) {
+                return Ok(Some(entry.post.id));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Without photos of its own, it gets a card with the one that is `fitting`.
+    #[boxed::boxed]
+    async fn put_own(
+        &self,
+        own: OwnWords,
+        fitting: Option<MediaId>,
+        place: &Place,
+        week: &Week,
+        writer: &Writer,
+    ) -> Result<(PostId, Vec<u64>), ApiError> {
+        let (topic, mut post) = (own.topic(), Post::default());
+        (post.text, post.short, post.title) = (own.text.trim().to_owned(), own.short, topic.source.title.clone());
+        (post.format, post.day) = (own.format, Some(place.slot.day()));
+        post.card = self.own_card(&topic, writer);
+        let (slides, _) = post.slides(false);
+        let mut picture = Picture::of_card(slides.into_iter().next().unwrap_or_default(), fitting);
+        picture.bare = fitting.filter(|_| self.avoids(PictureKind::Card));
+        picture.design.variation = self.times.variation(place.slot.when.local);
+        let photos: Vec<Image> =
+            own.photos.into_iter().take(PHOTOS_MAX).map(|media| Image { media, alt: String::new() }).collect();
+        let versions = week.versions(&post, &topic.source.link);
+        let problems = versions.into_iter().flat_map(|version| version.problems).collect();
+        let written = Written { model: own.model, problems, ..Written::default() };
+        let composed = self.dress(week, (place, &post, topic), &photos, &picture, written).await?;
+        self.put(place, (composed.draft, composed.proposal)).await
+    }
+}

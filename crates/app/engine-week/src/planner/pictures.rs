@@ -1,0 +1,249 @@
+//! Gives a draft its picture: a card in the persona's look, with a photo if there is one.
+
+use assistant::by_rules::{card, shortened};
+use assistant::week::Week;
+use assistant::week::looks::{Picture, Remarks, Spare, Wanted, pictures};
+use contract::ApiError;
+use contract::assistant::Problem;
+use contract::image_cards::{CardRendered, CardWarning, RenderCard};
+use contract::looks::{FitPhoto, RenderDesign};
+use contract::week_plan::{Lesson, PictureKind, Topic};
+use domain::account::Account;
+use domain::document::idea_photo::IdeaPhoto;
+use domain::document::planned_draft::Format;
+use domain::id::MediaId;
+use domain::image_cards::Slide;
+use domain::post::{Content, Draft, Image, Part};
+use domain::text::{NetworkRules, Rule, fit};
+use engine_core::errors::storage;
+use engine_media::library::notes::described_only_by;
+
+use super::slots::Place;
+use super::steps::Placed;
+use super::{Planner, photos};
+
+/// Characters of a photo's suggestion, and of the reason before it.
+const SHOT_MAX: usize = 160;
+pub(super) const REASON_MAX: usize = 700;
+
+/// What a draft has got.
+#[derive(Debug, Default)]
+pub(super) struct Shown {
+    pub kind: Option<PictureKind>,
+    /// Bare, or on its card.
+    pub photos: Vec<MediaId>,
+    /// Its card couldn't be drawn whole, so a person has to look at it.
+    pub problem: Option<Problem>,
+}
+
+impl Shown {
+    fn of_card(card: &CardRendered) -> Self {
+        let problem = |warning: &CardWarning| match warning {
+            CardWarning::TextCut { .. } => Some(Problem::CutOff),
+            CardWarning::MissingGlyphs { .. } => Some(Problem::Garbled),
+            CardWarning::MissingFont { .. } | CardWarning::MissingLogo => None,
+        };
+        Self {
+            kind: Some(PictureKind::Card),
+            photos: card.card.text.slides.iter().filter_map(|slide| slide.photo).collect(),
+            problem: card.warnings.iter().find_map(problem),
+        }
+    }
+}
+
+/// The part that has the pictures, in the base and in each account's version.
+fn first_parts(draft: &mut Draft) -> impl Iterator<Item = &mut Part> {
+    let variants = draft.targets.iter_mut().filter_map(|target| target.variant.as_mut());
+    variants.chain([&mut draft.base]).filter_map(|content| content.parts.first_mut())
+}
+
+/// Characters of alt text that all of these accept.
+fn alt_room(rules: &[NetworkRules<'_>]) -> usize {
+    rules.iter().map(|rules| rules.limit(Rule::AltTextLength) as usize).fold(Content::ALT_MAX, usize::min)
+}
+
+impl Planner {
+    pub(super) fn avoids(&self, kind: PictureKind) -> bool {
+        self.lessons.contains(&Lesson::AvoidPicture { kind })
+    }
+
+    /// Adds to the topic's reason which photo to take: the writer's `shot`, or else what suits the format.
+    pub(super) fn suggest_photo(&self, topic: &mut Topic, format: Option<Format>, shot: &str) {
+        if self.avoids(PictureKind::Photo) {
+            return;
+        }
+        let (t, title) = (self.call.engine.texts().week_plan, shortened(&topic.source.title, 60));
+        let suggestion = match format {
+            _ if shot.contains(char::is_alphabetic) => t.shot(&shortened(shot, SHOT_MAX)),
+            Some(Format::Offer) => t.shot_offer(&title),
+            Some(Format::Person) => t.shot_person().to_owned(),
+            Some(Format::Quotation) => t.shot_quotation().to_owned(),
+            Some(Format::Event | Format::Reminder) => t.shot_place().to_owned(),
+            Some(Format::BehindTheScenes | Format::Steps) => t.shot_work().to_owned(),
+            // its title is a sentence, and no subject
+            _ if topic.is_own() || title.ends_with(['…', '.', '?']) => t.shot_example().to_owned(),
+            _ => t.shot_subject(&title),
+        };
+        topic.reason = format!("{}\n{suggestion}", shortened(&topic.reason, REASON_MAX));
+    }
+
+    /// A topic with a photo makes a better post.
+    pub(super) fn photo_bonus(&self, topic: &Topic) -> i32 {
+        match (self.avoids(PictureKind::Photo), self.avoids(PictureKind::Card)) {
+            (false, _) if self.library.best(&topic.source).is_none() => 0,
+            (false, false) => 10,
+            (false, true) => 25,
+            (true, _) => 0,
+        }
+    }
+
+    /// The library's photo for this topic, which no later topic gets.
+    pub(super) fn take_photo(&mut self, topic: &Topic) -> Option<MediaId> {
+        let photos = &self.library;
+        let photo = photos
+            .best(&topic.source)
+            .or_else(|| photos.general(topic))
+            .filter(|_| !self.avoids(PictureKind::Photo))?;
+        self.library.remove(photo);
+        Some(photo)
+    }
+
+    /// The picture of a draft that the rules made. An idea's own photo stays bare, and comes before the one that is `fitting`.
+    #[boxed::boxed]
+    pub(super) async fn picture_by_rules(
+        &self,
+        draft: &Draft,
+        topic: &Topic,
+        fitting: Option<MediaId>,
+        headline: &str,
+    ) -> Result<Picture, ApiError> {
+        let own = self.idea_photo(topic).await?;
+        let headline = if headline.trim().is_empty() { topic.source.title.as_str() } else { headline };
+        let mut picture = Picture::of_card(card(topic, headline, &self.language), own.or(fitting));
+        picture.bare = own;
+        if self.avoids(PictureKind::Card) {
+            picture.bare = own.or(fitting);
+            let needs_one =
+                |account: &Account| account.rules().placed(&draft.base.options).row(Rule::ImagesNeeded).is_some();
+            if !self.accounts.iter().any(needs_one) {
+                picture.slides.clear();
+            }
+        }
+        Ok(picture)
+    }
+
+    /// The picture of each of a writer's posts.
+    #[boxed::boxed]
+    pub(super) async fn pictures_by_writer(
+        &self,
+        week: &Week,
+        remarks: &Remarks,
+        placed: &[Placed],
+    ) -> Result<Vec<Picture>, ApiError> {
+        let places: Vec<&Place> = placed.iter().map(|one| &one.place).collect();
+        let in_use = photos::in_use(&self.posts, &self.history, self.around, &places);
+        let mut free = photos::usable(&self.call, &self.website, in_use).await?;
+        free.retain(|one| one.is_free && !self.avoids(PictureKind::Photo));
+        // their order must not depend on an earlier import of the same answer
+        free.sort_by_key(|one| one.file.id);
+        let by_rule = photos::for_rules(&free, &self.language).await?;
+        let spare = Spare { media: free.iter().map(|one| one.file.id).collect(), by_rule };
+
+        let mut wanted = Vec::new();
+        for Placed { place, post, checked } in placed {
+            let handed_in = place.own_photos(week).first().map(|image| image.media);
+            let own_photo = handed_in.or(self.idea_photo(&checked.topic).await?);
+            wanted.push(Wanted { post, topic: &checked.topic, own_photo });
+        }
+        let mut times = self.times.clone();
+        times.extend(places.iter().map(|place| place.slot.when.local));
+        let mut pictures = pictures(week, remarks, spare, &wanted);
+        for (picture, place) in pictures.iter_mut().zip(places) {
+            picture.design.variation = times.variation(place.slot.when.local);
+        }
+        Ok(pictures)
+    }
+
+    /// Adds the picture to the draft. What can't be made costs the post its photo or its card, not the week its plan.
+    /// A bare photo that nothing else describes gets `title` as its alt text.
+    #[boxed::boxed]
+    pub(super) async fn illustrate(&self, draft: &mut Draft, picture: &Picture, title: &str) -> Shown {
+        match self.show_photo(draft, picture.bare, &picture.alt, title).await {
+            Ok(true) => {
+                return Shown { kind: Some(PictureKind::Photo), photos: Vec::from_iter(picture.bare), problem: None };
+            }
+            Ok(false) => {}
+            Err(error) => tracing::warn!(code = ?error.code, "a photo could not be added to a planned draft"),
+        }
+        if picture.slides.is_empty() {
+            return Shown::default();
+        }
+        let mut drawn = self.add_card(draft, picture).await;
+        if drawn.is_err() && picture.slides.iter().any(|slide| slide.photo.is_some()) {
+            let slides = picture.slides.iter().map(|slide| Slide { photo: None, ..slide.clone() }).collect();
+            drawn = self.add_card(draft, &Picture { slides, alt: String::new(), ..picture.clone() }).await;
+        }
+        drawn.map(|card| Shown::of_card(&card)).unwrap_or_else(|error| {
+            tracing::warn!(code = ?error.code, "a planned draft got no card");
+            Shown { problem: Some(Problem::Garbled), ..Shown::default() }
+        })
+    }
+
+    #[boxed::boxed]
+    async fn add_card(&self, draft: &mut Draft, picture: &Picture) -> Result<CardRendered, ApiError> {
+        let designs = picture.designs();
+        let card = RenderCard { slides: picture.slides.clone(), ..RenderCard::default() };
+        let drawn =
+            engine_cards::add_designed_card(&self.call, draft, RenderDesign { card, look: None, designs }).await?;
+
+        // a card's alt text has the library's description of its photo, so the writer's is only for a photo without one
+        let photo = picture.slides.first().and_then(|slide| slide.photo).filter(|_| !picture.alt.is_empty());
+        let file = self.call.engine.store.media(photo.as_slice()).await.map_err(storage)?.pop();
+        if file.is_some_and(|file| file.alt.trim().is_empty()) {
+            let room = alt_room(&self.rules_for(draft));
+            for image in first_parts(draft).filter_map(|part| part.images.first_mut()) {
+                image.alt = shortened(&format!("{} – {}", image.alt, picture.alt), room);
+            }
+        }
+        Ok(drawn)
+    }
+
+    /// Those of the accounts that the draft goes to.
+    fn rules_for(&self, draft: &Draft) -> Vec<NetworkRules<'_>> {
+        let receivers = self.accounts.iter().filter(|account| draft.content_for(account.id).is_some());
+        receivers.map(|account| account.rules().placed(&draft.base.options)).collect()
+    }
+
+    async fn idea_photo(&self, topic: &Topic) -> Result<Option<MediaId>, ApiError> {
+        let Some(idea) = topic.idea else { return Ok(None) };
+        Ok(self.call.engine.document::<IdeaPhoto>(IdeaPhoto::id(idea)).await?.and_then(|photo| photo.text.media))
+    }
+
+    /// Adds it in a shape that every account takes. Its alt text is `alt`, or the library's, or else `title`.
+    #[boxed::boxed]
+    pub(super) async fn show_photo(
+        &self,
+        draft: &mut Draft,
+        photo: Option<MediaId>,
+        alt: &str,
+        title: &str,
+    ) -> Result<bool, ApiError> {
+        let (engine, Some(id)) = (&*self.call.engine, photo) else { return Ok(false) };
+        let Some(photo) = engine.store.media(&[id]).await.map_err(storage)?.pop() else {
+            return Ok(false);
+        };
+        let photo = described_only_by(engine, draft.persona.or(self.call.persona()), photo).await?;
+        let rules = self.rules_for(draft);
+        let media = match fit::plan(&photo, &rules) {
+            Ok(None) => id,
+            Ok(Some(plan)) => self.call.run(FitPhoto { media: id, fit: plan.fit }).await?.media.id,
+            Err(_) => return Ok(false),
+        };
+        let alt = [alt, photo.alt.trim()].into_iter().find(|alt| !alt.is_empty()).unwrap_or(title);
+        let image = Image { media, alt: shortened(alt, alt_room(&rules)) };
+        for part in first_parts(draft) {
+            part.images.push(image.clone());
+        }
+        Ok(true)
+    }
+}

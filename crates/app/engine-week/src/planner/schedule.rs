@@ -1,0 +1,121 @@
+//! `schedule_planned_drafts`: an ordinary sign-off of exactly what the user saw, at the planned times.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use contract::ApiError;
+use contract::week_plan::{NotScheduled, PlanProblem, PlannedDraftsScheduled, SchedulePlannedDrafts, SeenDraft};
+use domain::clearance::Obstacle;
+use domain::job::plus;
+use domain::mutation::PostsChange;
+use domain::network::Network;
+use domain::post::Post;
+use domain::{Key, Mutation, Reject};
+use engine_assistant::ai::bad_request;
+use engine_core::dispatch::{Call, handler};
+use engine_core::errors::storage;
+use engine_delivery::clearance::obstacles;
+use engine_planning::posts::many::refusal;
+use engine_planning::posts::policies::review_needed;
+use store::PostFilter;
+
+use super::commands::{check_count, views};
+use super::stored::{self, Entry};
+
+#[handler]
+async fn schedule_planned_drafts(
+    call: &Call,
+    command: SchedulePlannedDrafts,
+) -> Result<PlannedDraftsScheduled, ApiError> {
+    check_count(command.drafts.len())?;
+    let engine = &*call.engine;
+    let _alone = engine.queueing.lock().await;
+    let (mut result, mut ready, mut asked) = (PlannedDraftsScheduled::default(), Vec::new(), BTreeSet::new());
+    for SeenDraft { post, seen } in command.drafts {
+        if !asked.insert(post) {
+            continue;
+        }
+        let why = match stored::find(engine, post).await?.filter(|entry| !entry.post.deleted) {
+            // the same request again, after a lost reply
+            Some(entry) if entry.post.is_signed() && entry.post.seen() == seen => {
+                add(call, &mut result, &entry.post).await?;
+                None
+            }
+            Some(entry) if entry.is_open() && entry.seen() == seen => {
+                let why = obstacle(call, &entry, &ready).await?;
+                ready.extend(why.is_none().then_some(entry));
+                why
+            }
+            Some(_) => Some(Reject::NotAsRead.into()),
+            None => Some(Reject::NotFound.into()),
+        };
+        if let Some(why) = why {
+            result.left.push(NotScheduled { post, title: call.subject(Key::Post(post)).await, why });
+        }
+    }
+    if ready.is_empty() {
+        return Ok(result);
+    }
+    let times: BTreeMap<_, _> = ready.iter().map(|entry| (entry.post.id, entry.when())).collect();
+    let seen = ready.iter().map(|entry| (entry.post.id, entry.post.seen())).collect();
+    let (posts, keys) = (times.keys().copied().collect(), engine.fresh_keys(ready.len())?);
+    let done =
+        engine.mutate(Mutation::ChangePosts { posts, change: PostsChange::MoveEach { times }, seen, keys }).await?;
+    for Entry { post, .. } in ready {
+        match done.post(post.id) {
+            Some(post) => add(call, &mut result, post).await?,
+            None => {
+                let (title, why) = (post.draft.shown_title(), Reject::NotAsRead.into());
+                result.left.push(NotScheduled { post: post.id, title, why });
+            }
+        }
+    }
+    Ok(PlannedDraftsScheduled { undo: done.undo(), ..result })
+}
+
+/// A post counts as scheduled only if it needs nobody's approval any more.
+async fn add(call: &Call, result: &mut PlannedDraftsScheduled, post: &Post) -> Result<(), ApiError> {
+    let obstacle = obstacles(&call.engine, &[post]).await?.of_post(post.id);
+    let waits = post.status.is_in_review() || obstacle.is_some_and(Obstacle::is_clients);
+    let list = if waits { &mut result.in_review } else { &mut result.scheduled };
+    list.push(post.id);
+    Ok(())
+}
+
+/// Why this draft can't be scheduled with the `others`.
+#[boxed::boxed]
+async fn obstacle(call: &Call, entry: &Entry, others: &[Entry]) -> Result<Option<ApiError>, ApiError> {
+    let obstacle = obstacles(&call.engine, &[&entry.post]).await?.of_post(entry.post.id);
+    if let Some(Obstacle::ClientRejected { .. }) = obstacle {
+        return Ok(Some(bad_request(call.engine.texts().week_plan.client_stops())));
+    }
+    if let Some(reject) = refusal(call, entry.post.id, &PostsChange::MoveTo { when: entry.when() }).await? {
+        return Ok(Some(reject.into()));
+    }
+    let view = views(&call.engine, std::slice::from_ref(entry)).await?.pop().ok_or(Reject::NotFound)?;
+    if let Some(contradiction) = view.contradictions.first() {
+        return Ok(Some(PlanProblem::Contradiction { found: contradiction.found.clone() }.into()));
+    }
+    let missed = view.missed_by_edit();
+    if !missed.is_empty() {
+        let message = format!(
+            "This draft was edited, and its text for {} has other words. Edit that too, or keep the draft as it is.",
+            missed.iter().map(Network::name).collect::<Vec<_>>().join(", ")
+        );
+        return Ok(Some(ApiError { message, ..PlanProblem::NeedsReview.into() }));
+    }
+    if view.needs_review() {
+        return Ok(Some(PlanProblem::NeedsReview.into()));
+    }
+    if !view.kept {
+        let batch: Vec<_> = others.iter().map(|other| other.post.draft.clone()).collect();
+        if let Some(error) = review_needed(&call.engine, Some(entry.post.id), &entry.post.draft, &batch).await? {
+            return Ok(Some(error));
+        }
+    }
+    let filter = PostFilter { accounts: view.accounts.clone(), ..PostFilter::default() };
+    let scheduled = call.engine.store.posts_between(view.at, plus(view.at, 60), &filter).await;
+    let collides =
+        |other: &Entry| other.time.at == view.at && other.accounts().iter().any(|id| view.accounts.contains(id));
+    let is_taken = !scheduled.map_err(storage)?.is_empty() || others.iter().any(collides);
+    Ok(is_taken.then(|| PlanProblem::TimeTaken.into()))
+}

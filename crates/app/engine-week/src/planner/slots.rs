@@ -1,0 +1,199 @@
+//! The times that a week's drafts are planned for.
+
+use std::ops::Range;
+
+use assistant::by_rules::Candidate;
+use assistant::week::Week;
+use contract::ApiError;
+use contract::insights::GetBestTimes;
+use contract::week_plan::Topic;
+use domain::id::AccountId;
+use domain::job::plus;
+use domain::mutation::When;
+use domain::post::Image;
+use domain::schedule::{Fold, Schedule};
+use engine_assistant::ai::bad_request;
+use engine_core::engine::Engine;
+use engine_planning::queues::free_until;
+use jiff::civil::{Date, Time, time};
+use jiff::tz::TimeZone;
+use jiff::{Timestamp, ToSpan as _};
+
+use super::stored::Entry;
+use super::{DAY_S, Planner};
+
+/// A nearer slot would pass before its draft is written and read.
+const LEAD_S: i64 = 30 * 60;
+/// Four posts a day. Planning again fills the rest.
+const SLOTS_MAX: usize = 28;
+/// Without a queue, and until the figures show a better one.
+const USUAL_TIME: Time = time(10, 0, 0, 0);
+/// For a post that no slot is left for.
+const EXTRA_TIMES: [Time; 3] = [time(12, 0, 0, 0), time(15, 0, 0, 0), time(18, 0, 0, 0)];
+/// How far ahead free slots are looked for.
+const WEEKS_MAX: i64 = 26;
+
+#[derive(Debug, Clone)]
+pub(super) struct Slot {
+    pub when: When,
+    pub at: Timestamp,
+    /// Those that its queue is for; empty for all.
+    pub accounts: Vec<AccountId>,
+}
+
+/// A slot for a writer's post, and the draft that it would replace.
+#[derive(Debug, Clone)]
+pub(super) struct Place {
+    pub slot: Slot,
+    pub entry: Option<Entry>,
+}
+
+impl From<Entry> for Place {
+    fn from(entry: Entry) -> Self {
+        Self { slot: Slot { when: entry.when(), at: entry.time.at, accounts: entry.accounts() }, entry: Some(entry) }
+    }
+}
+
+impl Place {
+    /// What its post must be about.
+    pub(super) fn own_words(&self) -> Option<Topic> {
+        self.entry.as_ref()?.own_words()
+    }
+
+    /// The photos that its post keeps.
+    pub(super) fn own_photos(&self, week: &Week) -> &[Image] {
+        self.entry.as_ref().filter(|_| !week.is_piece).map(Entry::own_photos).unwrap_or_default()
+    }
+}
+
+impl Slot {
+    fn on(day: Date, time: Time, zone: &str) -> Option<Self> {
+        let (Schedule { local, zone, fold, at }, _) =
+            Schedule::resolve(day.to_datetime(time), zone, Fold::First).ok()?;
+        Some(Self { when: When { local, zone, fold }, at, accounts: Vec::new() })
+    }
+
+    pub(super) fn day(&self) -> Date {
+        self.when.local.date()
+    }
+}
+
+/// Seven days from now, or what is left of those that begin with `from`.
+pub(super) fn week(engine: &Engine, from: Option<Date>) -> Result<Range<Timestamp>, ApiError> {
+    let earliest = plus(engine.now(), LEAD_S);
+    let Some(from) = from else { return Ok(earliest..plus(earliest, 7 * DAY_S)) };
+    let start_of = |day: Date| day.to_zoned(engine.time_zone()).ok().map(|start| start.timestamp());
+    match start_of(from).zip(start_of(from.saturating_add(7.days()))) {
+        Some((start, end)) if end > earliest && start <= plus(earliest, 366 * DAY_S) => Ok(start.max(earliest)..end),
+        _ => Err(bad_request("Choose a week that isn’t over, and is at most a year ahead.")),
+    }
+}
+
+impl Planner {
+    /// The week's times that have neither a post nor a planned draft, in order.
+    #[boxed::boxed]
+    pub(super) async fn free_slots(&self, week: &Range<Timestamp>) -> Result<Vec<Slot>, ApiError> {
+        let (accounts, mut queues) = (self.account_ids(), self.call.queues().await?);
+        queues.retain(|queue| queue.takes(self.call.persona(), &accounts));
+        let mut slots: Vec<Slot> = if queues.is_empty() { self.daily_slots(week).await } else { Vec::new() };
+        for free in free_until(&self.call.engine, &queues, week.end).await? {
+            match slots.last_mut().filter(|last| last.at == free.at) {
+                Some(last) if last.accounts.is_empty() || free.accounts.is_empty() => last.accounts.clear(),
+                Some(last) => last.accounts.extend(free.accounts),
+                None => slots.push(Slot { when: free.when, at: free.at, accounts: free.accounts }),
+            }
+        }
+        let shares_accounts = |theirs: &[AccountId]| theirs.is_empty() || theirs.iter().any(|id| accounts.contains(id));
+        let drafts = self.history.iter().filter(|entry| entry.is_open() && shares_accounts(&entry.accounts()));
+        let (in_slots, moved): (Vec<_>, Vec<_>) =
+            drafts.partition(|entry| slots.iter().any(|slot| slot.at == entry.time.at));
+        slots.retain(|slot| in_slots.iter().all(|entry| entry.time.at != slot.at));
+        // a draft that was moved within its day still stands for one of that day's slots
+        for entry in moved.into_iter().filter(|entry| entry.time.at > self.call.engine.now()) {
+            if let Some(at) = slots.iter().position(|slot| slot.day() == entry.time.local.date()) {
+                slots.remove(at);
+            }
+        }
+        slots.retain(|slot| week.contains(&slot.at));
+        slots.truncate(SLOTS_MAX);
+        Ok(slots)
+    }
+
+    /// The free slots until `last`, and those of further weeks while there are fewer than `count`.
+    #[boxed::boxed]
+    pub(super) async fn slots_ahead(&self, count: usize, last: Date) -> Result<Vec<Slot>, ApiError> {
+        let (zone, mut slots) = (self.call.engine.time_zone(), Vec::new());
+        for week in 0..WEEKS_MAX {
+            let start = plus(self.around, 7 * week * DAY_S);
+            if slots.len() >= count && zone.to_datetime(start).date() > last {
+                break;
+            }
+            slots.extend(self.free_slots(&(start..plus(start, 7 * DAY_S))).await?);
+        }
+        Ok(slots)
+    }
+
+    /// A time outside the queues, on `day` or as soon as possible after it.
+    pub(super) fn extra_slot(&self, day: Date, taken: &[Timestamp]) -> Option<Slot> {
+        let zone = self.zone_name();
+        let has_post = |at| self.posts.iter().any(|post| post.schedule.as_ref().is_some_and(|time| time.at == at));
+        let slots = day.series(1.day()).take(366).flat_map(|day| EXTRA_TIMES.map(|time| Slot::on(day, time, &zone)));
+        slots.flatten().find(|Slot { at, .. }| {
+            *at >= self.around && !taken.contains(at) && !self.has_draft_at(*at) && !has_post(*at)
+        })
+    }
+
+    /// The free slots, and those of the drafts that `may_go`, in order.
+    #[boxed::boxed]
+    pub(super) async fn places(
+        &self,
+        week: &Range<Timestamp>,
+        candidates: &[Candidate],
+        may_go: fn(&Entry) -> bool,
+    ) -> Result<Vec<Place>, ApiError> {
+        let (mut slots, accounts) = (self.free_slots(week).await?, self.account_ids());
+        self.make_room(&mut slots, candidates, week);
+        let is_ours = |entry: &&Entry| entry.accounts().iter().all(|account| accounts.contains(account));
+        let drafts = self.history.iter().filter(|entry| may_go(entry) && week.contains(&entry.time.at)).filter(is_ours);
+        let mut places: Vec<Place> = drafts.cloned().map(Place::from).collect();
+        places.extend(slots.into_iter().map(|slot| Place { slot, entry: None }));
+        places.sort_by_key(|place| place.slot.at);
+        places.dedup_by_key(|place| place.slot.at);
+        Ok(places)
+    }
+
+    fn zone_name(&self) -> String {
+        let of_audience = self.audiences.iter().map(|audience| &audience.zone).find(|zone| !zone.is_empty());
+        of_audience.cloned().unwrap_or_else(|| self.call.engine.zone())
+    }
+
+    /// One on each day that has no post, at the time that has done best.
+    async fn daily_slots(&self, week: &Range<Timestamp>) -> Vec<Slot> {
+        let name = self.zone_name();
+        let zone = TimeZone::get(&name).unwrap_or(TimeZone::UTC);
+        let times = self.call.run(GetBestTimes { zone: Some(name.clone()), ..GetBestTimes::default() }).await;
+        let time = times.ok().and_then(|times| Some(times.best.first()?.time)).unwrap_or(USUAL_TIME);
+        let day_of = |at: Timestamp| zone.to_datetime(at).date();
+        let taken: Vec<Date> = self.posts.iter().filter_map(|post| Some(day_of(post.schedule.as_ref()?.at))).collect();
+        let days = day_of(week.start).series(1.day()).take_while(|day| *day <= day_of(week.end));
+        let days = days.filter(|day| !taken.contains(day));
+        days.filter_map(|day| Slot::on(day, time, &name)).collect()
+    }
+
+    /// Gives each dated idea a slot on its day, at its time if it has one.
+    pub(super) fn make_room(&self, slots: &mut Vec<Slot>, candidates: &[Candidate], week: &Range<Timestamp>) {
+        let mut reserved = Vec::new();
+        for idea in candidates.iter().filter(|candidate| candidate.pinned) {
+            let Some(day) = idea.first else { continue };
+            let free = slots.iter().position(|slot| slot.day() == day);
+            let own = Slot::on(day, idea.time.unwrap_or(USUAL_TIME), &self.call.engine.zone());
+            let own = own.filter(|own| week.contains(&own.at) && (idea.time.is_some() || free.is_none()));
+            let same = own.as_ref().and_then(|own| slots.iter().position(|slot| slot.at == own.at));
+            let free = same.or(free).map(|at| slots.remove(at));
+            reserved.extend(own.or(free));
+        }
+        slots.extend(reserved);
+        slots.sort_by_key(|slot| slot.at);
+        slots.dedup_by_key(|slot| slot.at);
+    }
+}

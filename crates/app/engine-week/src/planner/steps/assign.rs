@@ -1,0 +1,127 @@
+//! Step 2: gives each post a slot. This reads the calendar and reports, and the pure function [`pasted`] decides.
+
+use std::sync::Arc;
+
+use assistant::by_rules::Candidate;
+use assistant::week::assign::{Opening, Outcome, Takes, pasted};
+use assistant::week::{Post, Week};
+use contract::ApiError;
+use contract::week_brief::WeekImported;
+use domain::job::{DAY_S, plus};
+use engine_core::engine::Engine;
+use jiff::ToSpan as _;
+use jiff::civil::DateTime;
+
+use super::parse::Answer;
+use crate::planner::slots::Place;
+use crate::planner::stored::Entry;
+use crate::planner::{Planner, notes};
+
+/// A post whose slot is gone gets a free one within this many days of the plan's start.
+const REACH_DAYS: i64 = 15;
+
+pub(in crate::planner) struct Assigned {
+    /// What the posts are checked against, without the drafts that give way.
+    pub week: Arc<Week>,
+    /// In the order of their times.
+    pub posts: Vec<(Place, Post)>,
+    /// The slots that an incomplete answer has no post for.
+    pub missing: Vec<DateTime>,
+}
+
+#[boxed::boxed]
+pub(in crate::planner) async fn assign(
+    planner: &Planner,
+    answer: &Answer,
+    result: &mut WeekImported,
+) -> Result<Assigned, ApiError> {
+    let candidates = planner.candidates(planner.first_day()).await?;
+    let places = open_places(planner, answer, &candidates).await?;
+    let openings: Vec<Opening<'_>> = places.iter().map(|place| opening(planner, place)).collect();
+    let written: Vec<&str> = planner.history.iter().filter_map(written_text).collect();
+
+    let outcomes = pasted(&answer.plan.posts, &openings, &written);
+    report(&planner.call.engine, &answer.plan.posts, &outcomes, &places, result);
+
+    let mut posts = Vec::new();
+    let mut replaced = Vec::new();
+    let mut missing = Vec::new();
+    for (at, (place, opening)) in places.iter().zip(&openings).enumerate() {
+        let taker = outcomes.iter().position(|outcome| [Outcome::Placed(at), Outcome::Moved(at)].contains(outcome));
+        // the drafts that stay must not be repeated, but those of the rules give way sooner or later
+        let is_by_rules = place.entry.is_some() && matches!(opening.takes, Takes::AnyPost);
+        if taker.is_some() || is_by_rules {
+            replaced.push(place.clone());
+        }
+        if let Some(post) = taker.and_then(|taker| answer.plan.posts.get(taker)) {
+            posts.push((place.clone(), post.clone()));
+        } else if answer.plan.is_incomplete && awaits_post(answer, place) {
+            missing.push(place.slot.when.local);
+        }
+    }
+    let week = Arc::new(planner.week(&replaced, candidates).await?.week);
+    Ok(Assigned { week, posts, missing })
+}
+
+/// The free slots and the untouched drafts that the answer may fill, in the order of their times.
+async fn open_places(planner: &Planner, answer: &Answer, candidates: &[Candidate]) -> Result<Vec<Place>, ApiError> {
+    if planner.piece.is_some() {
+        return planner.all_piece_places().await;
+    }
+    let days = planner.around..plus(planner.around, REACH_DAYS * DAY_S);
+    let mut places = planner.places(&days, candidates, Entry::is_untouched).await?;
+    if let Some(eve) = answer.eve().filter(|eve| *eve == planner.first_day()) {
+        places.retain(|place| place.slot.day() > eve);
+    }
+    Ok(places)
+}
+
+fn opening<'a>(planner: &Planner, place: &'a Place) -> Opening<'a> {
+    let entry = place.entry.as_ref();
+    let is_vacant = entry.is_none_or(|entry| entry.is_unwritten() && entry.proposal.topic.idea.is_none());
+    // a piece's passages count as the owner's words, but its own plan may replace them
+    let takes = match place.own_words().filter(|_| planner.piece.is_none()) {
+        Some(own) => Takes::PolishOf(Box::new(own)),
+        None if is_vacant => Takes::AnyPost,
+        None => Takes::NamedPost,
+    };
+    Opening { local: place.slot.when.local, written: entry.and_then(written_text), takes }
+}
+
+/// What a writer proposed for this draft, unless it was discarded.
+fn written_text(entry: &Entry) -> Option<&str> {
+    (!entry.post.deleted && !entry.proposal.model.is_empty()).then_some(entry.proposal.text.as_str())
+}
+
+/// Whether it belongs to the answer's week or piece, and no writer has filled it.
+fn awaits_post(answer: &Answer, place: &Place) -> bool {
+    let belongs = match answer.piece() {
+        Some(_) => place.entry.is_some(),
+        None => answer.first_day.is_some_and(|first| place.slot.day() < first.saturating_add(7.days())),
+    };
+    belongs && place.entry.as_ref().is_none_or(Entry::is_unwritten)
+}
+
+/// Tells the user about each post that didn't get its slot.
+fn report(engine: &Engine, posts: &[Post], outcomes: &[Outcome], places: &[Place], result: &mut WeekImported) {
+    let mut other_days = 0_usize;
+    let mut moved = Vec::new();
+    let mut left_out = Vec::new();
+    for (post, outcome) in posts.iter().zip(outcomes) {
+        match *outcome {
+            Outcome::Placed(_) => {}
+            Outcome::Moved(at) => {
+                let Some(Place { slot, .. }) = places.get(at) else { continue };
+                other_days += usize::from(post.day.is_some_and(|day| day != slot.day()));
+                moved.extend(notes::moved(engine, post, slot));
+            }
+            Outcome::Unchanged => result.unchanged += 1,
+            Outcome::NoRoom => left_out.push(notes::left_out(engine, post)),
+        }
+    }
+    let t = engine.texts().week_plan;
+    result.notes.extend((other_days > 0).then(|| t.answer_moved(other_days)));
+    result.notes.extend(moved);
+    result.notes.extend((!left_out.is_empty()).then(|| t.answer_no_room(left_out.len())));
+    result.notes.extend(left_out);
+}

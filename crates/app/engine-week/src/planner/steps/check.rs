@@ -1,0 +1,117 @@
+//! Step 3: compares each post with its sources, with the other posts and with its accounts' limits.
+
+use std::sync::Arc;
+
+use assistant::week::looks::Remarks;
+use assistant::week::pasted::polishes;
+use assistant::week::{Checked, Checker, Post, Week};
+use contract::ApiError;
+use contract::assistant::Problem;
+use contract::week_plan::Topic;
+use engine_core::blocking::blocking;
+use jiff::civil::DateTime;
+
+use crate::planner::slots::Place;
+
+/// A post with its slot and what the checks found.
+pub(in crate::planner) struct Placed {
+    pub place: Place,
+    pub post: Post,
+    pub checked: Checked,
+}
+
+pub(in crate::planner) struct CheckedPlan {
+    pub week: Arc<Week>,
+    pub remarks: Remarks,
+    /// In the order of their times.
+    pub placed: Vec<Placed>,
+    /// The posts that would have displaced the owner's own words.
+    pub left_out: Vec<Post>,
+}
+
+/// Checks each post for its slot's day.
+#[boxed::boxed]
+pub(in crate::planner) async fn check(
+    week: Arc<Week>,
+    remarks: Remarks,
+    posts: Vec<(Place, Post)>,
+) -> Result<CheckedPlan, ApiError> {
+    blocking(move || {
+        let checker = Checker::new(&week);
+        let mut plan = CheckedPlan { week: Arc::clone(&week), remarks, placed: Vec::new(), left_out: Vec::new() };
+        for (place, post) in posts {
+            plan.add(&checker, place, post);
+        }
+        plan
+    })
+    .await
+}
+
+impl CheckedPlan {
+    fn add(&mut self, checker: &Checker<'_>, place: Place, mut post: Post) {
+        let own = place.own_words().filter(|_| !self.week.is_piece);
+        if let Some(own) = &own {
+            if !polishes(&post, own) {
+                self.left_out.push(post);
+                return;
+            }
+            bind_to_own_words(&self.week, &place, own, &mut post);
+        }
+        let earlier: Vec<&str> = self.placed.iter().map(|one| one.post.text.as_str()).collect();
+        let mut checked = checker.check(&post, place.slot.day(), &earlier);
+        match own {
+            Some(own) => checked.topic = Topic { source: checked.topic.source, ..own },
+            None => self.check_repeat(&place, &post, &mut checked),
+        }
+        check_limits(&self.week, &place, &post, &mut checked);
+        self.placed.push(Placed { place, post, checked });
+    }
+
+    /// A post that repeats another's words isn't also marked for repeating its topic.
+    fn check_repeat(&self, place: &Place, post: &Post, checked: &mut Checked) {
+        if checked.problems.iter().any(|problem| matches!(problem, Problem::TooSimilar { .. })) {
+            return;
+        }
+        let earlier: Vec<_> = self.placed.iter().map(|one| (one.place.slot.day(), one.checked.topic.clone())).collect();
+        checked.problems.extend(self.week.repeat(post, &checked.topic, place.slot.day(), &earlier));
+    }
+
+    /// The slot and the problems of each post that has any.
+    pub fn failures(&self) -> Vec<(DateTime, Vec<Problem>)> {
+        let failed = self.placed.iter().filter(|one| !one.checked.problems.is_empty());
+        failed.map(|one| (one.place.slot.when.local, one.checked.problems.clone())).collect()
+    }
+
+    /// It has posts, and none of them quotes the persona's material.
+    pub fn quotes_no_source(&self) -> bool {
+        !self.placed.is_empty() && self.placed.iter().all(|one| one.checked.topic.source.text.is_empty())
+    }
+
+    pub fn post_in(&self, place: &Place) -> Option<&Placed> {
+        self.placed.iter().find(|one| one.place.slot.at == place.slot.at)
+    }
+}
+
+/// Makes the owner's words the post's source, and keeps the owner's photos in place of the writer's picture.
+fn bind_to_own_words(week: &Week, place: &Place, own: &Topic, post: &mut Post) {
+    // an answer leaves out what its question names
+    post.support.push(own.origin.clone());
+    post.source = week.sources.iter().position(|source| source.topic == *own);
+    if !place.own_photos(week).is_empty() {
+        post.photo = None;
+        post.card.clear();
+        post.slides.clear();
+        post.poll.clear();
+    }
+}
+
+/// Adds the problems of the version that each of the slot's accounts would get.
+fn check_limits(week: &Week, place: &Place, post: &Post, checked: &mut Checked) {
+    let receives = |account| place.slot.accounts.is_empty() || place.slot.accounts.contains(&account);
+    let versions = week.versions(post, &checked.topic.source.link).into_iter();
+    for problem in versions.filter(|version| receives(version.account)).flat_map(|version| version.problems) {
+        if !checked.problems.contains(&problem) {
+            checked.problems.push(problem);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+//! Step 4: makes each checked post a draft, with its picture and each account's version.
+
+use contract::ApiError;
+use contract::week_brief::WeekImported;
+use domain::job::{DAY_S, plus};
+use futures::future::join_all;
+
+use super::{CheckedPlan, Placed};
+use crate::planner::compose::Composed;
+use crate::planner::slots::Place;
+use crate::planner::stored::{self, Entry};
+use crate::planner::{Planner, notes};
+
+pub(in crate::planner) struct DesignedPlan {
+    pub plan: CheckedPlan,
+    /// One for each of the plan's placed posts.
+    pub drafts: Vec<Composed>,
+}
+
+/// `writer` is the model's name. The caller holds `Run::choosing` until the drafts are stored.
+#[boxed::boxed]
+pub(in crate::planner) async fn design(
+    planner: &Planner,
+    mut plan: CheckedPlan,
+    writer: &str,
+    result: &mut WeekImported,
+) -> Result<DesignedPlan, ApiError> {
+    let engine = &*planner.call.engine;
+    // a model may have taken minutes, and a post that has lost its slot or its idea must not use up a photo
+    let current = stored::since(engine, planner.call.persona(), plus(engine.now(), -DAY_S)).await?;
+    keep_one_post_per_idea(&mut plan.placed, &current);
+    let displaced = plan.placed.extract_if(.., |one| is_taken(planner, &one.place, &current));
+    result.notes.extend(displaced.map(|one| notes::left_out(engine, &one.post)));
+
+    let pictures = planner.pictures_by_writer(&plan.week, &plan.remarks, &plan.placed).await?;
+    // drawing takes most of the time, and the host limits how many pictures are drawn at once
+    let mut composing = Vec::new();
+    for (post, picture) in plan.placed.iter().zip(&pictures) {
+        composing.push(planner.compose(&plan.week, post, picture, writer));
+    }
+    let drafts = join_all(composing).await.into_iter().collect::<Result<_, _>>()?;
+    Ok(DesignedPlan { plan, drafts })
+}
+
+/// Unlinks a post from its idea if an earlier post or another draft has that idea.
+fn keep_one_post_per_idea(placed: &mut [Placed], current: &[Entry]) {
+    let mut linked = Vec::new();
+    for Placed { place, checked, .. } in placed {
+        let Some(idea) = checked.topic.idea else { continue };
+        let replaced = place.entry.as_ref().map(|entry| entry.post.id);
+        let has_idea = |entry: &Entry| {
+            !entry.post.deleted && entry.proposal.topic.idea == Some(idea) && Some(entry.post.id) != replaced
+        };
+        if linked.contains(&idea) || current.iter().any(has_idea) {
+            checked.topic.idea = None;
+        } else {
+            linked.push(idea);
+        }
+    }
+}
+
+/// Whether a slot that was empty now has a draft for one of the same accounts.
+fn is_taken(planner: &Planner, place: &Place, current: &[Entry]) -> bool {
+    let accounts = planner.account_ids();
+    let shares_account = |entry: &Entry| accounts.is_empty() || entry.accounts().iter().any(|id| accounts.contains(id));
+    let fills_slot = |entry: &Entry| entry.is_open() && entry.time.at == place.slot.at && shares_account(entry);
+    place.entry.is_none() && current.iter().any(fills_slot)
+}

@@ -1,0 +1,261 @@
+//! Reads and writes planned drafts: each is a post, and a document beside it.
+
+use std::collections::BTreeSet;
+
+use assistant::by_rules::current;
+use contract::ApiError;
+use contract::program::Language;
+use domain::document::campaign::Campaign;
+use domain::document::client_decisions::ClientDecisions;
+use domain::document::planned_draft::{Format, PictureKind, PlannedDraft, Proposal, Topic};
+use domain::document::{Document, Typed};
+use domain::hash::ContentHash;
+use domain::id::{AccountId, PersonaId, PostId};
+use domain::mutation::When;
+use domain::post::{Draft, Image, Post, PostStatus};
+use domain::schedule::Schedule;
+use domain::{Key, Mutation, Record, Reject};
+use engine_core::engine::Engine;
+use engine_core::errors::storage;
+use engine_insights::best_times::format_label;
+use jiff::Timestamp;
+use jiff::civil::DateTime;
+
+const SINCE: &str = "SELECT data FROM document WHERE type = 'planned_draft' AND deleted = 0 \
+    AND data ->> '$.body.when.local' >= ?1 AND (?2 IS NULL OR data ->> '$.body.persona' = ?2)";
+const TIMES: &str = "SELECT DISTINCT data ->> '$.body.when.local' FROM document \
+    WHERE type = 'planned_draft' AND deleted = 0 AND data ->> '$.body.persona' = ?1";
+
+/// Every time that a persona has had a planned draft for.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Times(BTreeSet<DateTime>);
+
+impl Times {
+    #[boxed::boxed]
+    pub(super) async fn read(engine: &Engine, persona: PersonaId) -> Result<Self, ApiError> {
+        let rows = engine.store.bulk_query(TIMES, vec![persona.to_string().into()]).await.map_err(storage)?;
+        Ok(Self(rows.iter().filter_map(|row| row.get::<String>(0).ok()?.parse().ok()).collect()))
+    }
+
+    /// Adds times that are about to get a draft.
+    pub(super) fn extend(&mut self, times: impl IntoIterator<Item = DateTime>) {
+        self.0.extend(times);
+    }
+
+    /// The variation of a card at this time. It counts the earlier times, so neighbours differ and a slot keeps its own.
+    pub(super) fn variation(&self, time: DateTime) -> u16 {
+        u16::try_from(self.0.range(..time).count() % usize::from(u16::MAX)).unwrap_or_default()
+    }
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct Entry {
+    pub planned: PlannedDraft,
+    pub planned_at: Timestamp,
+    pub persona: PersonaId,
+    pub time: Schedule,
+    pub post: Post,
+    /// The one that the draft is, or was edited from.
+    pub proposal: Proposal,
+    /// The user gave it another design or photo, which is no edit of its words.
+    pub has_chosen_picture: bool,
+    /// It was sent to the client, whatever they answered.
+    pub was_sent: bool,
+    /// Somebody gave it another title or a label, which is no edit of the post either.
+    pub is_renamed: bool,
+}
+
+impl Entry {
+    /// `None` if the post was given to another persona.
+    fn new(document: Typed<PlannedDraft>, post: Post) -> Option<Self> {
+        let planned = document.text;
+        Some(Self {
+            planned_at: document.created_at,
+            persona: planned.persona.filter(|persona| post.draft.persona == Some(*persona))?,
+            time: planned.time()?,
+            proposal: current(&planned.proposals, &post.draft)?.clone(),
+            planned,
+            post,
+            has_chosen_picture: false,
+            was_sent: false,
+            is_renamed: false,
+        })
+    }
+
+    pub(super) fn is_open(&self) -> bool {
+        !self.post.deleted && self.post.status == PostStatus::Draft && self.post.schedule.is_none()
+    }
+
+    pub(super) const fn is_discarded(&self) -> bool {
+        self.post.deleted && self.post.schedule.is_none()
+    }
+
+    pub(super) fn is_edited(&self) -> bool {
+        self.proposal.hash != Proposal::hash_of(&self.post.draft)
+    }
+
+    /// Nobody has kept, edited, renamed, scheduled or discarded it, chosen its picture or sent it to the client.
+    pub(super) fn is_untouched(&self) -> bool {
+        let is_changed = self.is_edited() || self.has_chosen_picture || self.is_renamed;
+        self.is_open() && !self.planned.kept && !is_changed && !self.was_sent
+    }
+
+    pub(super) fn is_unwritten(&self) -> bool {
+        self.is_untouched() && self.proposal.model.is_empty()
+    }
+
+    /// What the user handed in for it, after what it answers or is a part of. A writer may polish that, but not replace it.
+    pub(super) fn own_words(&self) -> Option<Topic> {
+        let current = Some(&self.proposal.topic).filter(|topic| topic.is_own())?;
+        // the list may also have a colleague's words, which lost this slot
+        let is_its_source = |topic: &&Topic| {
+            let is_quoted = |line: &str| topic.source.text.contains(line) || topic.origin.contains(line);
+            topic.is_own() && topic.origin == current.origin && current.source.text.lines().any(is_quoted)
+        };
+        let mut topics = self.planned.proposals.iter().map(|one| &one.topic);
+        let mut topic = topics.find(is_its_source).unwrap_or(current).clone();
+        topic.source.text = format!("{}\n{}", topic.origin, topic.source.text).trim().to_owned();
+        topic.reason = topic.reason.lines().next().unwrap_or_default().to_owned();
+        Some(topic)
+    }
+
+    /// The photos that belong to its [own words](Self::own_words).
+    pub(super) fn own_photos(&self) -> &[Image] {
+        let (draft, proposal) = (&self.post.draft, &self.proposal);
+        let contents = draft.targets.iter().filter_map(|target| target.variant.as_ref()).chain([&draft.base]);
+        let most =
+            contents.filter_map(|content| Some(content.parts.first()?.images.as_slice())).max_by_key(|all| all.len());
+        most.filter(|_| proposal.topic.is_own() && proposal.picture == Some(PictureKind::Photo)).unwrap_or_default()
+    }
+
+    pub(super) fn when(&self) -> When {
+        When { local: self.time.local, zone: self.time.zone.clone(), fold: self.time.fold }
+    }
+
+    pub(super) fn accounts(&self) -> Vec<AccountId> {
+        self.post.draft.targets.iter().map(|target| target.account).collect()
+    }
+
+    /// The same as [`Post::seen`] will be once it is scheduled.
+    pub(super) fn seen(&self) -> ContentHash {
+        ContentHash::of_seen(&self.post.draft, Some(self.time.at))
+    }
+
+    /// Saves a change of the document, and returns its undo.
+    pub(super) async fn save(&self, engine: &Engine, changed: PlannedDraft) -> Result<Option<u64>, ApiError> {
+        let id = PlannedDraft::id(self.post.id);
+        Ok(engine.save_document(Some(id), &changed, Some(&self.planned)).await?.1)
+    }
+
+    /// Call it before the draft is changed: a proposal that no draft became does no harm.
+    pub(super) async fn propose(&self, engine: &Engine, proposal: Proposal) -> Result<(), ApiError> {
+        let mut planned = PlannedDraft { kept: false, ..self.planned.clone() };
+        planned.proposals.retain(|earlier| *earlier != proposal);
+        planned.proposals.push(proposal);
+        self.save(engine, planned).await.map(drop)
+    }
+}
+
+/// Whether its title or one of its labels isn't the plan's own.
+#[boxed::boxed]
+async fn is_renamed(engine: &Engine, entry: &Entry) -> Result<bool, ApiError> {
+    let draft = &entry.post.draft;
+    let topic = &entry.proposal.topic;
+    let mut planned = vec![agent_tools::MARK.to_owned()];
+    if let Some(idea) = topic.idea
+        && let Some(Record::Idea(idea)) = engine.store.record(Key::Idea(idea)).await.map_err(storage)?
+    {
+        planned.extend(idea.text.tags);
+    }
+    if let Some(campaign) = topic.campaign {
+        planned.extend(engine.document::<Campaign>(campaign).await?.map(|campaign| campaign.text.label));
+    }
+    let has_own_label = draft.labels.iter().any(|label| !planned.contains(label) && !is_format(label));
+    Ok(has_own_label || draft.title != topic.source.title)
+}
+
+/// A colleague may plan in another language.
+fn is_format(label: &str) -> bool {
+    Language::all().any(|language| Format::ALL.iter().any(|format| format_label(language, *format) == label))
+}
+
+async fn with_posts(engine: &Engine, documents: Vec<Typed<PlannedDraft>>) -> Result<Vec<Entry>, ApiError> {
+    let ids: Vec<PostId> = documents.iter().filter_map(|document| document.text.post).collect();
+    let mut posts = engine.store.posts(&ids).await.map_err(storage)?;
+    let entry = |document: Typed<PlannedDraft>| {
+        let post = posts.remove(&document.text.post?)?;
+        Entry::new(document, post)
+    };
+    let mut entries: Vec<Entry> = documents.into_iter().filter_map(entry).collect();
+    for entry in &mut entries {
+        if entry.is_open() {
+            entry.has_chosen_picture = engine_cards::has_chosen_picture(engine, entry.post.id, &entry.proposal).await?;
+            let decisions = engine.document::<ClientDecisions>(ClientDecisions::id_of(entry.post.id, entry.persona));
+            entry.was_sent = decisions.await?.is_some_and(|decisions| !decisions.text.entries.is_empty());
+            entry.is_renamed = is_renamed(engine, entry).await?;
+        }
+    }
+    Ok(entries)
+}
+
+/// Those that are planned for this day or later, by time, whatever became of them.
+#[boxed::boxed]
+pub(super) async fn since(
+    engine: &Engine,
+    persona: Option<PersonaId>,
+    from: Timestamp,
+) -> Result<Vec<Entry>, ApiError> {
+    let day = from.to_zoned(jiff::tz::TimeZone::UTC).date();
+    let values = vec![day.to_string().into(), persona.map(|id| id.to_string()).into()];
+    let rows = engine.store.bulk_query(SINCE, values).await.map_err(storage)?;
+    let read = |row: &store::bulk::Row| serde_json::from_str::<Document>(&row.get::<String>(0).ok()?).ok()?.read();
+    let mut entries = with_posts(engine, rows.iter().filter_map(read).collect()).await?;
+    entries.sort_by_key(|entry| (entry.time.at, entry.post.id));
+    Ok(entries)
+}
+
+#[boxed::boxed]
+pub(super) async fn find(engine: &Engine, post: PostId) -> Result<Option<Entry>, ApiError> {
+    let document = engine.document::<PlannedDraft>(PlannedDraft::id(post)).await?;
+    Ok(with_posts(engine, Vec::from_iter(document)).await?.pop())
+}
+
+/// Fails unless it is a planned draft that is neither scheduled nor discarded.
+pub(super) async fn open(engine: &Engine, post: PostId) -> Result<Entry, ApiError> {
+    Ok(find(engine, post).await?.filter(Entry::is_open).ok_or(Reject::NotFound)?)
+}
+
+/// The id that every computer gives the next draft of this slot.
+pub(super) async fn next_id(engine: &Engine, persona: PersonaId, at: Timestamp) -> Result<PostId, ApiError> {
+    let mut round = 0;
+    loop {
+        let post = PostId::for_slot(persona, at, round);
+        if engine.store.posts(&[post]).await.map_err(storage)?.is_empty() {
+            return Ok(post);
+        }
+        round += 1;
+    }
+}
+
+/// Stores a new planned draft, and returns its undo. `None` if another process was first.
+#[boxed::boxed]
+pub(super) async fn add(
+    engine: &Engine,
+    post: PostId,
+    when: When,
+    (draft, proposal): (Draft, Proposal),
+) -> Result<Option<Option<u64>>, ApiError> {
+    let idea = proposal.topic.idea;
+    // as an edit of an empty list, it merges with what another computer has planned for this slot
+    let base = PlannedDraft { persona: draft.persona, post: Some(post), when: Some(when), ..PlannedDraft::default() };
+    let planned = PlannedDraft { proposals: vec![proposal], ..base.clone() };
+    engine.save_document(Some(PlannedDraft::id(post)), &planned, Some(&base)).await?;
+    let mutation = match idea {
+        Some(idea) => Mutation::DraftIdea { idea, post, draft },
+        None => Mutation::CreatePost { post, draft },
+    };
+    match engine.mutate(mutation).await {
+        Err(error) if error.reject.as_deref() == Some(&Reject::Exists) => Ok(None),
+        done => done.map(|done| Some(done.undo())),
+    }
+}
