@@ -40,7 +40,7 @@ mod week_day;
 use std::rc::Rc;
 
 use contract::calendar::{Calendar, CalendarDay, GetCalendar};
-use contract::dates::is_computed;
+use contract::entry_origin::EntryOrigin;
 use contract::personas::ListPersonas;
 use contract::posts::{Filter, PostLine};
 use domain::entry::Entry;
@@ -198,7 +198,7 @@ pub fn CalendarScreen() -> Html {
     let pressed = {
         let (writing, campaign, date) = (writing.setter(), campaign.setter(), date.setter());
         use_callback((), move |pressed: Pressed, ()| match pressed {
-            Pressed::Entry(entry) if is_computed(&entry) => date.set(Some(entry)),
+            Pressed::Entry(entry) if EntryOrigin::of(&entry) == EntryOrigin::Computed => date.set(Some(entry)),
             Pressed::Entry(entry) => writing.set(Some(Form::of(&entry))),
             Pressed::Day(day) => writing.set(Some(Form::on(day))),
             Pressed::Campaign(editing) => campaign.set(Some(*editing)),
