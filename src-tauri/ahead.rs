@@ -5,7 +5,7 @@ use contract::Command as _;
 use contract::accounts::ListAccounts;
 use contract::personas::ListPersonas;
 use contract::posts::GetToday;
-use contract::program::GetProgram;
+use contract::status::GetProgram;
 use contract::teams::GetTeams;
 use serde_json::json;
 use tauri::{AppHandle, Manager};

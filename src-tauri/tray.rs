@@ -5,7 +5,8 @@ mod look;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Mutex, PoisonError};
 
-use contract::program::{GetProgram, Publishing};
+use contract::program::Publishing;
+use contract::status::GetProgram;
 use contract::vault::VaultState;
 use tauri::menu::{Menu, MenuItem, PredefinedMenuItem};
 use tauri::tray::{MouseButton, MouseButtonState, TrayIcon, TrayIconBuilder, TrayIconEvent};

@@ -1,7 +1,7 @@
 //! The Keychain knows an app with an ad hoc signature by its exact contents. After an update it asks for the login password, and
 //! nothing is published until it gets that, so the user must know before installing.
 
-use contract::program::GetProgram;
+use contract::status::GetProgram;
 use contract::vault::VaultState;
 use tauri::async_runtime::spawn_blocking;
 use tauri::{AppHandle, Manager};

@@ -1,7 +1,7 @@
 //! Connecting through a service, and changing how an account publishes.
 
 use domain::network::Network;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use serde_json::{Value, json};
 use testkit::platforms::{self, Platform};
 use testkit::services::{KEY, ServiceServer};

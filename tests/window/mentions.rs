@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use domain::network::Network::{Instagram, LinkedIn, X};
-use domain::service::Service;
+use domain::publishing_service::Service;
 use serde_json::json;
 use testkit::services::{Existing, KEY, ServiceServer};
 use testkit::until;

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use contract::program::{GetProgram, Program, Settings};
+use contract::program::Settings;
+use contract::status::{GetProgram, Program};
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
 use jiff::{SignedDuration, Timestamp};
@@ -69,8 +70,12 @@ fn Gate() -> Html {
             crate::events::listen();
         }
     });
-    // each answer tells the time of its own moment, and everything would be drawn anew for that
-    let timeless = program.data.as_deref().map(|program| Program { now: Timestamp::UNIX_EPOCH, ..program.clone() });
+    // the time and the overdue deliveries change often, and everything would be redrawn for them
+    let timeless = program.data.as_deref().cloned().map(|mut program| {
+        program.now = Timestamp::UNIX_EPOCH;
+        program.overdue = None;
+        program
+    });
     let shown = use_memo(timeless, |timeless| timeless.clone().map(Rc::new));
     let now = use_now(&shown, program.data.as_ref().map(|program| program.now));
     let connection = use_connection();

@@ -17,7 +17,7 @@ use contract::Command;
 use contract::accounts::ListAccounts;
 use contract::personas::ListPersonas;
 use contract::posts::GetToday;
-use contract::program::GetProgram;
+use contract::status::GetProgram;
 use contract::teams::GetTeams;
 use gloo_timers::callback::Timeout;
 use ui_state as state;

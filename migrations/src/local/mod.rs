@@ -43,14 +43,9 @@ mod m0036_post_summaries;
 
 use sea_orm_migration::MigrationTrait;
 
+#[expect(deprecated, reason = "it was released")]
+pub use crate::compat::STEPS;
 use crate::sql::Sql;
-
-/// The steps of 0.4.0. Their number is part of the type, so it can't grow.
-#[deprecated(note = "use `ALL_STEPS`")]
-pub const STEPS: [Sql; 35] = match ALL_STEPS.first_chunk() {
-    Some(steps) => *steps,
-    None => unreachable!(),
-};
 
 /// All steps, oldest first.
 pub const ALL_STEPS: &[Sql] = &[

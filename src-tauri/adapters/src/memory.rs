@@ -2,7 +2,10 @@
 
 #[cfg(target_os = "linux")]
 #[path = "linux/memory.rs"]
-mod linux;
+pub(crate) mod linux;
+
+#[expect(deprecated, reason = "it was released")]
+pub use crate::compat::unmap_code;
 
 /// Makes glibc return the free end of each thread's heap, which [`trim_heap`] leaves alone. Call it when the program starts.
 ///
@@ -25,13 +28,6 @@ pub fn trim_heap() {
     unsafe {
         libc::malloc_trim(0);
     }
-}
-
-/// Unmaps the unchanged pages of the program and its libraries. They stay in the system's file cache, and come back when used.
-#[deprecated(note = "it only lowers the reported memory: the system can drop these pages anyway")]
-pub fn unmap_code() {
-    #[cfg(target_os = "linux")]
-    linux::unmap_code();
 }
 
 /// Ends WebKitGTK's network process, which outlives the last web view. The next web view starts a new one.

@@ -3,7 +3,7 @@
 use std::process::{Command, Output};
 
 use domain::network::Network;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use serde_json::{Value, json};
 use testkit::platforms::{CLIENT_SECRET, NETWORKS, Platform, TOKEN, UPLOAD_SECRET};
 use testkit::process::Process;

@@ -113,7 +113,7 @@ macro_rules! suite {
             }
 
             case!($case services fn services() {
-                for service in domain::service::Service::ALL {
+                for service in domain::publishing_service::Service::ALL {
                     super::cases::$case(&mut super::services::scene(service));
                 }
             });

@@ -2,7 +2,7 @@
 
 use domain::network::Network;
 use domain::network::descriptor::DeliveryClass;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use serde_json::Value;
 use testkit::services::ServiceServer;
 use testkit::{Device, Proxy};

@@ -1,7 +1,7 @@
 //! `check_connection` on the scripted networks.
 
 use domain::network::Network;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use serde_json::{Value, json};
 use testkit::Fault;
 use testkit::platforms::{NETWORKS, Platform};

@@ -4,7 +4,7 @@ use std::io::{Read as _, Write as _};
 use std::time::Duration;
 
 use domain::network::Network;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use serde_json::{Value, json};
 use testkit::platforms::{self, Platform};
 use testkit::services::ServiceServer;

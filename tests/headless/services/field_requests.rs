@@ -1,7 +1,7 @@
 //! The networks' own fields through a service, checked by Buffer's client and Postiz's specification.
 
 use domain::network::Network::{self, Facebook, Instagram, LinkedIn, X, YouTube};
-use domain::service::Service;
+use domain::publishing_service::Service;
 use serde_json::{Value, json};
 
 use super::Fixture;

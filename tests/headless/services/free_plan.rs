@@ -3,7 +3,7 @@
 use domain::job::Job;
 use domain::network::Network;
 use domain::post::Post;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use serde_json::{Value, json};
 use testkit::until;
 

@@ -1,7 +1,7 @@
 //! Importing a service's scheduled posts and drafts.
 
 use domain::network::Network::{Instagram, LinkedIn, X};
-use domain::service::Service;
+use domain::publishing_service::Service;
 use serde_json::{Value, json};
 use testkit::Fault;
 use testkit::services::{Existing, KEY};

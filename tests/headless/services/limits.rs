@@ -1,7 +1,7 @@
 //! A service's own limits: Sendoff objects to what the service would refuse, and the longest text that it allows goes out.
 
 use domain::network::Network;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use serde_json::json;
 
 use super::Fixture;

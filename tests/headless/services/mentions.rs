@@ -1,7 +1,7 @@
 //! A contact's mention through a service.
 
 use domain::network::Network::{Facebook, LinkedIn};
-use domain::service::Service;
+use domain::publishing_service::Service;
 use serde_json::json;
 
 use super::Fixture;

@@ -14,7 +14,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use domain::network::Network;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use serde_json::{Value, json};
 use testkit::inside::Inside;
 use testkit::services::{KEY, ServiceServer};

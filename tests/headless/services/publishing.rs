@@ -1,5 +1,5 @@
 use domain::network::Network;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use serde_json::{Value, json};
 use testkit::services::PostState;
 use testkit::{Fault, until};

@@ -1,7 +1,7 @@
 //! Threads and first comments, which a service takes in one request.
 
 use domain::network::Network;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use serde_json::{Value, json};
 use testkit::Fault;
 use testkit::services::{PostState, ServicePost, ServiceServer};

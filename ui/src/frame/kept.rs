@@ -2,7 +2,8 @@
 
 use contract::calendar::GetCalendar;
 use contract::posts::Filter;
-use contract::program::{ChangeSettings, Program, Settings};
+use contract::program::{ChangeSettings, Settings};
+use contract::status::Program;
 use gloo_timers::callback::Timeout;
 use yew::platform::spawn_local;
 use yew::prelude::*;

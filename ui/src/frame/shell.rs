@@ -1,6 +1,6 @@
 use std::rc::Rc;
 
-use contract::program::Program;
+use contract::status::Program;
 use contract::vault::VaultState;
 use contract::{Event, Screen, Tag};
 use jiff::civil::Date;

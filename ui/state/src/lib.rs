@@ -15,6 +15,7 @@ pub mod calendar;
 pub mod chains;
 pub mod clipboard;
 pub mod comments;
+mod compat;
 pub mod components;
 pub mod crop;
 pub mod current;

@@ -160,6 +160,31 @@ fn the_offered_api_grows_only_by_what_open_types_commands_and_messages_need() {
 }
 
 #[test]
+fn a_successor_and_a_move_into_compat_leave_the_offered_api_as_it_was() {
+    let released = "
+        pub mod ways { pub struct Form; pub enum Way { A } impl Way { pub const fn form(self) -> Form { Form } } }
+        pub struct Account;
+        impl Account { pub fn way(&self) -> ways::Way { loop {} } }";
+    let current = "
+        pub mod release {
+            pub struct Form;
+            #[non_exhaustive] pub enum Way { A, B }
+            impl From<crate::ways::Way> for Way { fn from(_: crate::ways::Way) -> Self { Self::A } }
+        }
+        mod compat {
+            #![deprecated]
+            pub mod ways { pub use crate::release::Form; pub enum Way { A } }
+            impl ways::Way { pub const fn form(self) -> ways::Form { ways::Form } }
+            impl crate::Account { pub fn way(&self) -> ways::Way { loop {} } }
+        }
+        pub use crate::compat::ways;
+        pub struct Account;";
+    let released = Surface::of(&workspace("domain", ["", released]), None);
+    let current = Surface::of(&workspace("domain", ["", current]), Some(&released));
+    assert_eq!(current.items, released.items);
+}
+
+#[test]
 fn the_manual_names_everything_that_is_not_offered() {
     let manual = std::fs::read_to_string(root().join("docs/dev/development.md")).unwrap();
     for path in NOT_OFFERED {

@@ -8,7 +8,7 @@ use clap::{Args, ValueEnum};
 use contract::accounts::{AccountView, ListAccounts};
 use contract::import::{Columns, DateOrder, ImportPosts, ImportPreview, PreviewImport, Question};
 use contract::personas::ForPersona;
-use contract::program::GetProgram;
+use contract::status::GetProgram;
 use contract::{ApiError, BadInput, Code, Command};
 use engine::Host;
 use engine::ports::Place;

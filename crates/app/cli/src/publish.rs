@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 
 use contract::accounts::{ListAccounts, PublishedBy};
 use contract::posts::{GetPost, PublishNow};
-use contract::program::{GetProgram, Publishing};
+use contract::program::Publishing;
 use contract::publishing::{DecideJob, Delivery, GetJobLog};
 use contract::remote_scheduling::{ListRemoteWarnings, ListSenders, SentBy, SyncRemoteSchedule};
+use contract::status::GetProgram;
 use contract::teams::{GetTeam, SyncNow};
 use contract::vault::VaultState;
 use contract::{ApiError, Code};

@@ -25,10 +25,13 @@ const TOPICS: &[(&str, &[&str])] = &[
         "Publishing",
         &["publishing", "upcoming", "overdue", "edits", "reposts", "remote_scheduling", "alarms", "stay_awake"],
     ),
-    ("Import and export", &["import", "service_import", "export", "transfers"]),
+    ("Import and export", &["import", "service_posts", "export", "transfers"]),
     ("Library and cards", &["library", "photos", "photo_groups", "image_cards", "looks", "attachments", "pictures"]),
     ("Videos", &["videos", "video_editor", "playback", "ffmpeg"]),
-    ("Accounts", &["accounts", "connection_check", "services", "network", "organisation_apps", "media_host"]),
+    (
+        "Accounts",
+        &["accounts", "connection_check", "service_channels", "services", "network", "organisation_apps", "media_host"],
+    ),
     ("Personas and facts", &["personas", "website", "owners", "audiences", "facts", "dates"]),
     ("Inbox", &["inbox", "replies", "bursts", "inbox_insights"]),
     ("Assistant", &["assistant", "week_plan", "week_brief", "questions", "ask", "models", "model_setup"]),
@@ -44,7 +47,7 @@ const TOPICS: &[(&str, &[&str])] = &[
     ("Privacy", &["privacy"]),
     ("Vault and backups", &["vault", "at_rest", "backup"]),
     ("Plug-ins", &["plugins", "plugin_accounts"]),
-    ("Settings", &["program", "proxy"]),
+    ("Settings", &["status", "program", "proxy"]),
 ];
 
 macro_rules! rows {

@@ -1,8 +1,9 @@
 //! The engine only queues a reply, so a command has to see that somebody sends it.
 
 use contract::ApiError;
-use contract::program::{GetProgram, Publishing};
+use contract::program::Publishing;
 use contract::replies::{DecideReply, ListReplies, ReplyDecision, ReplyState, ReplyToConversation};
+use contract::status::GetProgram;
 use contract::vault::VaultState;
 use domain::id::PostId;
 use engine::Host;

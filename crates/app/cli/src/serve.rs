@@ -3,7 +3,7 @@ use std::io::{IsTerminal as _, Write};
 use std::time::Duration;
 
 use bridge::{Program, Remedy};
-use contract::program::GetProgram;
+use contract::status::GetProgram;
 use contract::vault::{Secret, UnlockVault, VaultState};
 use contract::{ApiError, Event};
 use domain::id::OrganisationId;

@@ -1,6 +1,6 @@
 use std::io::IsTerminal;
 
-use contract::program::GetProgram;
+use contract::status::GetProgram;
 use contract::vault::{Secret, UnlockVault, VaultState};
 use contract::{ApiError, Code, Command};
 use engine::ports::Place;

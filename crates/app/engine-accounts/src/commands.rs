@@ -9,6 +9,7 @@ use contract::program::Saved;
 use contract::{ApiError, Code};
 use domain::account::{Account, Health, Limits, Profile, SignIn};
 use domain::id::{AccountId, PublisherId};
+use domain::publishing_service::Service;
 use domain::team::Organisation;
 use domain::{Mutation, Reject};
 use engine_core::dispatch::{Call, handler};
@@ -115,7 +116,7 @@ async fn connect_with_password(call: &Call, command: ConnectWithPassword) -> Res
         command.reconnect.filter(|_| handle.is_empty() && command.network == domain::network::Network::Instagram)
     {
         let account = call.engine.account(id).await?;
-        let is_direct = !account.is_by_hand() && account.service().is_none();
+        let is_direct = !account.is_by_hand() && Service::of(&account).is_none();
         handle = if is_direct { account.profile.remote_id } else { account.profile.handle };
     }
     let signed_in = adapter
@@ -262,7 +263,7 @@ async fn preview_account_removal(call: &Call, command: PreviewAccountRemoval) ->
     let account = call.engine.account(command.account).await?;
     let revocation = removed::revocation(&call.host, &call.engine, &account, false).await?;
     let t = call.engine.texts().connect;
-    let place = account.service().map_or(account.network.name(), |service| service.name());
+    let place = Service::of(&account).map_or(account.network.name(), |service| service.name());
     let notice = match revocation {
         Revocation::Pending => t.revoke_pending(place),
         Revocation::Elsewhere => t.revoke_elsewhere(place),

@@ -12,6 +12,7 @@ use contract::accounts::Revocation;
 use domain::account::Account;
 use domain::id::AccountId;
 use domain::job::plus;
+use domain::publishing_service::Service;
 use engine_core::engine::{Engine, Shared};
 use engine_core::errors::storage;
 use engine_core::host::Host;
@@ -194,7 +195,7 @@ pub(crate) async fn revocation(
         return Ok(Revocation::NoLogin);
     }
     let login = engine.stored(account).await;
-    let adapter = engine.adapter(account.network).ok().filter(|_| account.service().is_none());
+    let adapter = engine.adapter(account.network).ok().filter(|_| Service::of(account).is_none());
     let Some(revokes) = adapter.and_then(|adapter| adapter.revokes(login.as_ref().ok())) else {
         // the user must not be told to revoke a token that other accounts may have
         let is_shared =
@@ -227,7 +228,7 @@ async fn shares_grant(
         let held = held(&workspace).await?;
         let shares = |other: &Account| {
             let is_itself = Arc::ptr_eq(&workspace, engine) && other.id == account.id;
-            let is_direct = !other.is_by_hand() && other.service().is_none();
+            let is_direct = !other.is_by_hand() && Service::of(other).is_none();
             let is_affected = match revokes {
                 Revokes::Login => false,
                 Revokes::Account => other.profile.remote_id == account.profile.remote_id,

@@ -1,18 +1,19 @@
 //! Connects the channels of a publishing service (ADR 120).
 
 use contract::accounts::Connected;
-use contract::services::{ChannelView, ConnectService, ListServiceChannels, ListServices, ServiceView};
+use contract::service_channels::{ConnectService, ListServiceChannels, ListServices, ServiceView};
+use contract::services::ChannelView;
 use contract::vault::Secret;
 use contract::{ApiError, Code};
 use domain::account::Account;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use engine_core::adapters::parse_server;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::{bad_field, storage};
 use engine_core::sessions::NoSession;
 use networks::SignedIn;
-use networks::services::Channel;
+use networks::services::{Channel, access};
 
 use crate::connect::keep_account;
 
@@ -27,7 +28,7 @@ pub async fn connected_channels(
     let key_needed = || bad_field("key", engine.texts().services.key_needed(service.name()));
     let account = accounts.values().find(|account| {
         let is_there = server.as_ref().is_none_or(|server| account.server == server.origin());
-        account.service() == Some(service) && account.can_publish() && is_there
+        Service::of(account) == Some(service) && account.can_publish() && is_there
     });
     let credential = engine.credential(account.ok_or_else(key_needed)?).await.map_err(|error| match error {
         NoSession::Reconnect => key_needed(),
@@ -44,7 +45,8 @@ pub async fn channels(
     key: Secret,
 ) -> Result<Vec<(Channel, SignedIn)>, ApiError> {
     let server = parse_server(server)?;
-    let found = engine.services(service)?.channels(service, server.as_ref(), &key.0.into(), engine.now()).await;
+    let found =
+        access::channels(engine.services(service)?, service, server.as_ref(), &key.0.into(), engine.now()).await;
     found.map_err(|error| engine.service_error(service, &error))
 }
 

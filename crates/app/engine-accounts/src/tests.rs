@@ -2,7 +2,8 @@ use std::sync::atomic::Ordering;
 
 use contract::Code;
 use contract::accounts::ListAccounts;
-use contract::program::{GetProgram, Misplaced, OpenLink};
+use contract::program::{Misplaced, OpenLink};
+use contract::status::GetProgram;
 use contract::vault::{CreateVault, Protection, ReplaceVault, UnlockVault};
 use domain::Reject;
 use domain::account::Health;

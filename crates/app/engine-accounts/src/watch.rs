@@ -9,6 +9,7 @@ use contract::{ApiError, Origin, Tag};
 use domain::account::{Account, Health};
 use domain::id::AccountId;
 use domain::job::plus;
+use domain::publishing_service::Service;
 use engine_core::engine::{Engine, Shared};
 use engine_core::errors::internal;
 use engine_core::ports::{NoticeKind, Opens};
@@ -47,7 +48,7 @@ pub(crate) async fn look(engine: &Shared) -> Result<(), ApiError> {
             Health::Healthy => plus(account.checked_at, ASK_S) <= now,
             Health::Unreachable { .. } => true,
             // asking every few minutes would use up the quota
-            Health::ReconnectNeeded { .. } if account.service().is_some() => continue,
+            Health::ReconnectNeeded { .. } if Service::of(&account).is_some() => continue,
             // a suspension may be lifted, and the sign-in still holds then
             Health::ReconnectNeeded { .. } if refusals.of(&account).is_some() => true,
             Health::ReconnectNeeded { .. } => continue,

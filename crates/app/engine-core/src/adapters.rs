@@ -5,8 +5,8 @@ use std::sync::Arc;
 use contract::{ApiError, Code};
 use domain::account::Account;
 use domain::network::Network;
-use domain::service::Service;
-use networks::services::Services;
+use domain::publishing_service::Service;
+use networks::services::{Services, access};
 use networks::{Adapter, CallError, Server};
 
 use crate::engine::Engine;
@@ -54,8 +54,8 @@ impl Engine {
 
     /// For features that plug-ins don't have.
     pub fn built_in_adapter(&self, account: &Account) -> Result<Arc<dyn Adapter>, ApiError> {
-        match account.service() {
-            Some(service) => Ok(self.services(service)?.adapter(service, account.network)),
+        match Service::of(account) {
+            Some(service) => Ok(access::adapter(self.services(service)?, service, account.network)),
             None => self.adapter(account.network),
         }
     }

@@ -4,7 +4,7 @@ use contract::ApiError;
 use contract::program::Saved;
 use domain::automation::Managed;
 use domain::document::image_card::ImageCard;
-use domain::document::{Body, FieldError, Kind, Problem, Typed, Write};
+use domain::document::{Body, FieldError, Problem, Type, Typed, Write};
 use domain::id::{DocumentId, MediaId, PersonaId};
 use domain::{Key, Mutation, Record, Reject};
 
@@ -24,7 +24,7 @@ impl Engine {
         if files.is_empty() {
             return Ok(Vec::new());
         }
-        let stored = self.store.documents_with(Kind::ImageCard.wire(), files).await.map_err(storage)?;
+        let stored = self.store.documents_with(Type::ImageCard.wire(), files).await.map_err(storage)?;
         Ok(stored.iter().filter_map(|document| document.read()).collect())
     }
 

@@ -30,7 +30,7 @@ mod personas;
 mod plans;
 pub mod plugins;
 pub mod ports;
-mod program;
+pub mod program;
 mod proxy;
 pub mod restore;
 pub mod sessions;

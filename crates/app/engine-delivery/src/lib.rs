@@ -10,6 +10,7 @@ mod recurrence;
 pub mod reposts;
 pub mod series;
 pub mod start;
+mod status;
 pub mod stay_awake;
 
 /// Marks this crate's command handlers.

@@ -12,6 +12,7 @@ use domain::account::{Account, Health};
 use domain::id::AccountId;
 use domain::metrics::CollectionSettings;
 use domain::network::inbox::{Source, SourceSpec};
+use domain::publishing_service::Service;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::{Engine, Shared};
 use engine_core::errors::{bad_field, vault};
@@ -34,7 +35,7 @@ const AT_ONCE: usize = 4;
 
 /// Empty if the account has no inbox.
 pub fn sources(account: &Account) -> &'static [SourceSpec] {
-    let is_direct = !account.is_by_hand() && account.service().is_none();
+    let is_direct = !account.is_by_hand() && Service::of(account).is_none();
     account.network.inbox().filter(|_| is_direct).map(|abilities| abilities.sources).unwrap_or_default()
 }
 

@@ -3,7 +3,8 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use contract::posts::ImageSize;
-use contract::program::{GetProgram, LeaveSample, Publishing};
+use contract::program::{LeaveSample, Publishing};
+use contract::status::GetProgram;
 use contract::vault::VaultState;
 use contract::{Event, Profile, Screen};
 use domain::hash::ContentHash;

@@ -2,9 +2,8 @@
 //! handler does not compile.
 
 use contract::ffmpeg::WithWarnings;
-use contract::overdue::ListOverdue;
 use contract::personas::{FOR_PERSONA, follows_persona};
-use contract::program::{ChangeSettings, GetProgram};
+use contract::program::ChangeSettings;
 use contract::video_editor::EditVideo;
 use contract::videos::EncodeVideo;
 use contract::{ApiError, Code, Command};
@@ -47,15 +46,7 @@ pub(crate) async fn by_name(call: &Call, name: &str, mut body: Value) -> Result<
         EncodeVideo::NAME => (EncodeVideo::ACCESS, start::<WithWarnings<EncodeVideo>, _>),
         _ => contract::commands!(dispatch),
     };
-    let reply = call.guard(name, access, start(call, body)?).await?;
-    Ok(if name == GetProgram::NAME { with_overdue(call, &reply).await.unwrap_or(reply) } else { reply })
-}
-
-/// Adds `overdue` to the JSON, because a new field in `Program` would break code that builds one. The window can't start without this
-/// reply, so an error only leaves the field out.
-async fn with_overdue(call: &Call, program: &str) -> Option<String> {
-    let summary = serde_json::to_string(&call.run(ListOverdue {}).await.ok()?.summary()).ok()?;
-    Some(format!("{},\"overdue\":{summary}}}", program.strip_suffix('}')?))
+    call.guard(name, access, start(call, body)?).await
 }
 
 type Start = fn(&Call, Value) -> Result<Answer<'_, String>, ApiError>;

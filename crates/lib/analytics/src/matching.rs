@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use domain::metrics::{MeasuredPost, Source};
 use domain::network::Network;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use jiff::Timestamp;
 
 /// Files give days without a time zone.

@@ -1,12 +1,11 @@
 //! Reads the header of an MP4, QuickTime, WebM or Matroska file, and removes its location and camera data. A video is never whole in
 //! memory, and its frames are never decoded. It also prepares what ffmpeg needs for an edit, and reads what whisper.cpp heard.
 
-pub mod ass;
 mod boxes;
 mod clean;
+mod compat;
 mod disk;
 mod elements;
-pub mod graph;
 mod matroska;
 mod mp4;
 pub mod overlay;
@@ -17,6 +16,8 @@ use domain::media::{MediaType, Size};
 use domain::video::Video;
 
 pub use self::disk::{Disk, PIECE, Source};
+#[expect(deprecated, reason = "it was released")]
+pub use crate::compat::{ass, graph};
 
 #[derive(Debug, thiserror::Error)]
 pub enum Error {

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use url::Url;
 
-use crate::dom::{BODY, Dom, Node, escaped};
+#[expect(deprecated, reason = "it was released")]
+pub use crate::compat::brand;
+use crate::dom::{BODY, Dom, Node};
 use crate::picture::Picture;
 use crate::{Manifest, Page, clutter, css};
 
@@ -143,23 +145,7 @@ pub fn of_site(pages: &[Page], manifest: &Manifest, logo: Option<&Picture>) -> V
     choose(pages, &[theme, &manifest.theme_colour], &logo.map(Picture::colours).unwrap_or_default())
 }
 
-/// As [`of_site`], as if a page used every rule once. `declared` are theme colours.
-#[deprecated(note = "use `of_site`, which knows the rules that a page uses")]
-pub fn brand<'a>(declared: &[&str], style_sheets: impl Iterator<Item = &'a str>, logo: Option<Rgb>) -> Vec<String> {
-    let blocks = style_sheets.flat_map(|css| css.split('}')).filter_map(|rule| rule.rsplit('{').next());
-    let blocks: Vec<String> = blocks.map(escaped).collect();
-    let elements: String = blocks.iter().map(|block| format!("<p style=\"{block}\">text</p>")).collect();
-    let variables = blocks.iter().flat_map(|block| block.split(';')).filter(|one| one.trim_start().starts_with("--"));
-    let html = format!("<html style=\"{}\">{elements}", variables.collect::<Vec<_>>().join(";"));
-    let page = Url::parse("https://example.com/").map(|url| Page::read(&html, &url));
-    choose(
-        page.as_ref().map(std::slice::from_ref).unwrap_or_default(),
-        declared,
-        logo.map(|logo| (logo, 1.0)).as_slice(),
-    )
-}
-
-fn choose(pages: &[Page], declared: &[&str], logo: &[(Rgb, f32)]) -> Vec<String> {
+pub(crate) fn choose(pages: &[Page], declared: &[&str], logo: &[(Rgb, f32)]) -> Vec<String> {
     let mut scores = scores(pages);
     let in_logo =
         |colour: Rgb| logo.iter().filter(|(own, _)| is_shade(*own, colour)).map(|(_, share)| share).sum::<f32>();

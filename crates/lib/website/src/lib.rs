@@ -5,6 +5,7 @@
 
 mod clutter;
 pub mod colours;
+mod compat;
 mod css;
 mod dom;
 mod fonts;

@@ -1,13 +1,13 @@
 //! Who the business is, from all of its pages. The first page is always the home page.
 
-use url::Url;
-
+#[expect(deprecated, reason = "it was released")]
+pub use crate::compat::{logos, own_text};
 use crate::links::Subject;
 use crate::name::parts;
 use crate::structured::Business;
 use crate::topics::without_shouting;
 use crate::words::{self, HOME};
-use crate::{Manifest, Page, links, logo, text};
+use crate::{Page, links, text};
 
 const NAME_MAX: usize = 80;
 const DESCRIPTION_MAX: usize = 400;
@@ -72,12 +72,6 @@ pub fn pasted(text: &str) -> String {
     lines.filter(|line| !text::is_notice(line)).collect::<Vec<_>>().join("\n").trim().to_owned()
 }
 
-/// The files that may be the logo, the most likely first.
-#[deprecated(note = "use `logo::candidates`, which also has a logo that is drawn in the page")]
-pub fn logos(home: &Page, business: &Business, manifest: &Manifest) -> Vec<Url> {
-    logo::candidates(home, business, manifest).into_iter().filter(|url| url.scheme() != "data").collect()
-}
-
 /// What a page's fact is called: its title without the site's name.
 pub fn title(page: &Page, home: &Page, name: &str) -> String {
     let own =
@@ -89,16 +83,6 @@ pub fn title(page: &Page, home: &Page, name: &str) -> String {
         Some(title) => without_shouting(title),
         None => links::file_title(&page.url),
     }
-}
-
-/// A page's text without what it shares with the home page.
-#[deprecated(note = "use `site::refine`, which compares all pages")]
-pub fn own_text(page: &Page, home: &Page) -> String {
-    let (mut first, mut own) = (home.sections.clone(), page.sections.clone());
-    if page.url != home.url {
-        text::drop_repeats(&mut [&mut first, &mut own]);
-    }
-    text::joined(&own)
 }
 
 /// The town in the first postal address of a text: `79999 Auenfeld`, `Saltmouth SM1 4QB` or `Cedar Bluff, OR 97999`.

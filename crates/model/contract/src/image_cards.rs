@@ -239,19 +239,6 @@ impl FoundCard {
         let pictures = self.card.text.pictures.iter().map(|picture| picture.media);
         pictures.chain(self.shown.iter().map(|(file, _)| *file)).collect()
     }
-
-    /// `text`, followed by the words on those of `files` that are cards.
-    #[deprecated(note = "use `domain::shown::statements`, which also reads rotated cards and captions")]
-    pub fn with_statements(mut text: String, cards: &[Self], files: &BTreeSet<MediaId>) -> String {
-        for found in cards {
-            let shown = found.shown.iter().filter(|(file, _)| files.contains(file));
-            let slides: BTreeSet<usize> = shown.map(|(_, slide)| *slide).collect();
-            for slide in slides.into_iter().filter_map(|slide| found.card.text.slides.get(slide)) {
-                text = format!("{text}\n\n{}", slide.statements());
-            }
-        }
-        text
-    }
 }
 
 /// The cards in the library that contradict their persona's facts, newest first. `list_outdated_posts` has the posts that show one.

@@ -7,9 +7,9 @@ use jiff::Timestamp;
 pub use locale::Language;
 use serde::{Deserialize, Serialize};
 
+#[expect(deprecated, reason = "it was released")]
+pub use crate::compat::{GetProgram, Program};
 use crate::posts::Filter;
-
-use crate::vault::VaultState;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -132,39 +132,6 @@ impl Default for Settings {
     }
 }
 
-/// What the frame of the window shows. Its JSON also has [`overdue`](crate::overdue::OverdueSummary).
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Program {
-    pub version: String,
-    /// The folder of this profile.
-    pub profile: String,
-    /// This is the sample profile: nothing in it is real and nothing is published.
-    pub sample: bool,
-    /// The person's name; empty before the welcome.
-    pub person: String,
-    pub welcomed: bool,
-    pub settings: Settings,
-    /// The zone that times are shown in: the chosen one, or the computer's.
-    pub zone: String,
-    pub vault: VaultState,
-    /// The vault asks for a passphrase at each start.
-    pub passphrase: bool,
-    /// The workspace is encrypted, or being converted, and opens only with the vault.
-    #[serde(default)]
-    pub encrypted: bool,
-    pub publishing: Publishing,
-    pub now: Timestamp,
-    /// The folder of this profile is no safe place for a database.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub misplaced: Option<Misplaced>,
-    /// Background jobs that keep failing, by name, such as `publisher` or `inbox`. They are restarted automatically.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub failing_jobs: Vec<String>,
-    /// What `choose_persona` last chose in this workspace, if that persona still exists.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub persona: Option<domain::id::PersonaId>,
-}
-
 /// Why a folder is no safe place for a database.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "place", rename_all = "snake_case")]
@@ -202,11 +169,6 @@ pub enum Publishing {
 pub struct Saved {
     pub undo: Option<u64>,
 }
-
-/// The version, the settings, the user's name and the state of the vault.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct GetProgram {}
 
 /// Sets the user's name.
 #[derive(Debug, Clone, Serialize, Deserialize)]

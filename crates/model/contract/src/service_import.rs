@@ -1,26 +1,12 @@
 //! Importing the scheduled posts and drafts of Buffer or Postiz.
 
-use std::collections::BTreeMap;
-
 use domain::id::AccountId;
 use domain::network::Network;
-use domain::service::Service;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::vault::Secret;
-
-/// Lists the unpublished posts at a service. Nothing is stored.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct PreviewServiceImport {
-    pub service: Service,
-    /// Leave out to use the key of an account that is connected through the service.
-    pub key: Option<Secret>,
-    /// The URL of a self-hosted installation.
-    #[serde(default)]
-    pub server: String,
-}
+#[expect(deprecated, reason = "it was released")]
+pub use crate::compat::{ImportFromService, PreviewServiceImport};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ServiceImportPreview {
@@ -66,27 +52,6 @@ pub enum Skipped {
     TooLong,
     /// One of its files can't be downloaded or read.
     FileFailed,
-}
-
-/// Imports the posts as drafts, in one step that can be undone. The originals stay at the service, which still publishes them.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct ImportFromService {
-    pub service: Service,
-    /// As in [`PreviewServiceImport`].
-    pub key: Option<Secret>,
-    #[serde(default)]
-    pub server: String,
-    /// Ids from the preview. Leave out for all.
-    pub posts: Option<Vec<String>>,
-    /// The account for each channel, where it should differ from the preview's; `null` for none.
-    #[serde(default)]
-    pub accounts: BTreeMap<String, Option<AccountId>>,
-    /// A draft has no time, so its title notes the original one, in this IANA time zone. Leave out for the workspace's.
-    pub zone: Option<String>,
-    /// Imports a post even if some of its files fail.
-    #[serde(default)]
-    pub skip_failed_files: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

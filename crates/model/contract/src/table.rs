@@ -6,7 +6,7 @@ macro_rules! commands {
     ($with:ident) => {
         $with! {
             // the program
-            program::GetProgram => program::Program, "get_program", Reads[Program, Vault];
+            status::GetProgram => status::Program, "get_program", Reads[Program, Vault];
             program::NamePerson => program::Saved, "name_person", Writes[Program];
             program::ChangeSettings => program::Settings, "change_settings", Writes[Program];
             proxy::GetProxy => proxy::ProxyStatus, "get_proxy", Reads[Program, Vault];
@@ -268,13 +268,13 @@ macro_rules! commands {
             reports::SaveReportPreset => reports::ReportPresetSaved, "save_report_preset", Writes[Documents];
             reports::DeleteReportPreset => program::Saved, "delete_report_preset", Writes[Documents];
             // services
-            services::ListServices => Vec<services::ServiceView>, "list_services", Reads[];
-            service_import::PreviewServiceImport => service_import::ServiceImportPreview, "preview_service_import", Writes[];
-            service_import::ImportFromService => service_import::ImportedFromService, "import_from_service", Writes[Posts, Media];
+            service_channels::ListServices => Vec<service_channels::ServiceView>, "list_services", Reads[];
+            service_posts::PreviewServiceImport => service_import::ServiceImportPreview, "preview_service_import", Writes[];
+            service_posts::ImportFromService => service_import::ImportedFromService, "import_from_service", Writes[Posts, Media];
             services::CheckFirstComment => Vec<services::FirstCommentWarning>, "check_first_comment", Reads[Posts, Jobs, Accounts];
-            services::ListServiceChannels => Vec<services::ChannelView>, "list_service_channels", Writes[];
+            service_channels::ListServiceChannels => Vec<services::ChannelView>, "list_service_channels", Writes[];
             plugin_accounts::ConnectPlugin => plugin_accounts::PluginFlow, "connect_plugin", Writes[Accounts, Personas];
-            services::ConnectService => Vec<accounts::Connected>, "connect_service", Writes[Accounts, Personas, Posts, Jobs];
+            service_channels::ConnectService => Vec<accounts::Connected>, "connect_service", Writes[Accounts, Personas, Posts, Jobs];
             services::SwitchToManual => accounts::Connected, "switch_to_manual", Writes[Accounts, Posts, Jobs];
             // series
             series::ListSeries => Vec<series::SeriesView>, "list_series", Reads[Posts, Jobs];

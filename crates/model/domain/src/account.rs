@@ -8,8 +8,8 @@ use crate::network::Network;
 use crate::network::descriptor::MediaTransport;
 use crate::network::plugin::{Destination, PluginName};
 use crate::owners::Owners;
+use crate::publishing_service::Service;
 use crate::server::PdsLimits;
-use crate::service::Service;
 use crate::text::NetworkRules;
 use crate::text::mastodon::MastodonLimits;
 
@@ -170,7 +170,7 @@ impl Account {
             Limits::Book { premium } if matches!(self.sign_in, SignIn::ByHand) => {
                 NetworkRules::Book { network: self.network, premium: *premium }
             }
-            &Limits::Book { premium } => match self.service() {
+            &Limits::Book { premium } => match Service::of(self).and_then(Service::released) {
                 Some(service) => NetworkRules::Service { service, network: self.network, premium, placement: None },
                 None => NetworkRules::Api { network: self.network, premium },
             },
@@ -182,7 +182,7 @@ impl Account {
     pub fn honours_keys(&self) -> bool {
         match &self.profile.limits {
             Limits::Mastodon(told) => told.software.honours_keys(),
-            _ => self.service().is_none() && self.network.key_lifetime_s() != Some(0),
+            _ => Service::of(self).is_none() && self.network.key_lifetime_s() != Some(0),
         }
     }
 
@@ -200,11 +200,6 @@ impl Account {
     /// A person posts there, not this program.
     pub fn is_by_hand(&self) -> bool {
         self.sign_in == SignIn::ByHand
-    }
-
-    /// The service that publishes for this account. It is part of the remote id, which older versions store unchanged.
-    pub fn service(&self) -> Option<Service> {
-        Service::of_id(&self.profile.remote_id).filter(|_| !self.is_by_hand())
     }
 
     /// Set if a plug-in publishes for this account.
@@ -226,11 +221,11 @@ impl Account {
 
     /// Whether any value of this option reaches the network.
     pub fn carries_option(&self, key: &str) -> bool {
-        self.service().is_none_or(|service| service.carries_option(self.network, key, None))
+        Service::of(self).is_none_or(|service| service.carries_option(self.network, key, None))
     }
 
     pub fn media_transport(&self) -> MediaTransport {
-        match self.service() {
+        match Service::of(self) {
             Some(service) if service.descriptor().fetches_media => MediaTransport::Fetched,
             Some(_) => MediaTransport::Uploaded,
             None if self.destination().is_some_and(|destination| destination.fetches_media) => MediaTransport::Fetched,
@@ -240,7 +235,7 @@ impl Account {
 
     /// Whether it is an Instagram account with a token of Meta's Unified Login. Other accounts may have the same token.
     pub fn has_unified_login(&self) -> bool {
-        (self.network, self.sign_in) == (Network::Instagram, SignIn::AppPassword) && self.service().is_none()
+        (self.network, self.sign_in) == (Network::Instagram, SignIn::AppPassword) && Service::of(self).is_none()
     }
 
     /// Whether a post's files need public URLs. `only_videos`: it has no image, not even as a cover.

@@ -3,6 +3,8 @@
 use serde::{Deserialize, Serialize};
 use unicode_segmentation::UnicodeSegmentation as _;
 
+#[expect(deprecated, reason = "it was released")]
+pub use crate::compat::Layout;
 use crate::document::subtitles::Sentence;
 use crate::media::{Rect, Size};
 
@@ -127,33 +129,6 @@ impl Shape {
         let ((wide, high), frame) = (self.ratio(), self.frame(of, 0).size);
         let width = [1_080, 720].into_iter().find(|width| frame.width >= width / 2).unwrap_or(360);
         Size::new(width, width * high / wide)
-    }
-}
-
-/// Where the deprecated `video::ass` puts subtitles, in thousandths of the picture.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Layout {
-    /// Of the width.
-    pub font_size: u32,
-    /// Of the width, on each side.
-    pub side: u32,
-    /// Of the height.
-    pub bottom: u32,
-    /// Latin letters in a line.
-    pub columns: usize,
-}
-
-impl Layout {
-    pub fn of(size: Size) -> Self {
-        match u64::from(size.width) * 100 / u64::from(size.height.max(1)) {
-            // full-screen players put buttons on the right, and the name and text over the lower part
-            ..70 => Self { font_size: 66, side: 130, bottom: 330, columns: 22 },
-            70..130 => Self { font_size: 58, side: 60, bottom: 130, columns: 28 },
-            wide => {
-                let font_size = u32::try_from(6_800 / wide).unwrap_or_default().max(10);
-                Self { font_size, side: 60, bottom: 130, columns: 42 }
-            }
-        }
     }
 }
 

@@ -110,7 +110,7 @@ impl PostId {
         Self(derived(hash))
     }
 
-    /// The id of a draft that was imported from a service, given the post's [stored id](crate::service::Service::stored_id).
+    /// The id of a draft that was imported from a service, given the post's [stored id](crate::publishing_service::Service::stored_id).
     ///
     /// Derived, so that a post is imported once. `round` grows when the draft was deleted.
     pub fn imported(original: &str, round: u32) -> Self {

@@ -30,6 +30,7 @@ pub mod captions;
 pub mod clearance;
 pub mod clip;
 pub mod comment;
+mod compat;
 #[cfg(apply)]
 mod dependents;
 pub mod document;
@@ -61,6 +62,7 @@ pub mod planning;
 pub mod planted;
 pub mod post;
 pub mod privacy;
+pub mod publishing_service;
 pub mod queue;
 pub mod record;
 pub mod reject;

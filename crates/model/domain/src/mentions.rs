@@ -12,8 +12,8 @@ use crate::document::contact::Contact;
 use crate::document::{Body as _, FieldError, Problem};
 use crate::network::Network;
 use crate::post::{Content, Draft};
+use crate::publishing_service::Service;
 use crate::server::Software;
-use crate::service::Service;
 use crate::text::{NetworkRules, mastodon};
 
 /// Contacts in one draft.
@@ -70,7 +70,7 @@ impl Contact {
 /// Whether this account's way of publishing can link a name to `id`.
 pub fn can_link(account: &Account, id: &str) -> bool {
     // Facebook removes the mentions of Postiz's app, name and all (gitroomhq/postiz-app#1548)
-    !account.is_by_hand() && (account.service() != Some(Service::Postiz) || id.starts_with("urn:li:organization:"))
+    !account.is_by_hand() && (Service::of(account) != Some(Service::Postiz) || id.starts_with("urn:li:organization:"))
 }
 
 /// Not inside a word, a link or an email address.

@@ -12,7 +12,7 @@ use domain::network::descriptor::{DESCRIPTORS, TextKey};
 use domain::network::options::{OptionKind, OptionProblem, OptionSpec, OptionViolation, Options};
 use domain::network::restrictions::{Restricted, exceeded_byte_limit};
 use domain::post::Outgoing;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use domain::text::x::urls;
 use locale::Language;
 
@@ -222,7 +222,7 @@ impl RulesTexts {
 
     /// What the account's service may leave out of a part that it still publishes.
     pub fn service_warnings(self, account: &Account, part: Outgoing<'_>) -> Vec<String> {
-        let Some(service) = account.service().map(Service::descriptor) else { return Vec::new() };
+        let Some(service) = Service::of(account).map(Service::descriptor) else { return Vec::new() };
         let loses_links = service.may_remove_links.contains(&account.network) && !urls(part.text).is_empty();
         let loses_alt = !service.carries_alt_text && part.images.iter().any(|image| !image.alt.is_empty());
         let links = loses_links.then(|| self.service_links(service.name, account.network.name()));

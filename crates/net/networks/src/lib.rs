@@ -10,6 +10,7 @@ mod avatar;
 pub mod bluesky;
 pub mod bucket;
 pub mod clock;
+mod compat;
 mod credential;
 mod discord;
 pub mod editor;

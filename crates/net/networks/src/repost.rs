@@ -122,7 +122,7 @@ impl Subject {
     /// # Errors
     /// Sendoff doesn't know which post it is.
     pub fn of_remote(network: Network, server: &str, remote: &Remote) -> Result<Self, LinkError> {
-        let is_direct = !remote.id.is_empty() && domain::service::Service::of_id(&remote.id).is_none();
+        let is_direct = !remote.id.is_empty() && domain::publishing_service::Service::of_id(&remote.id).is_none();
         if matches!(network, Network::Mastodon | Network::Threads) && is_direct {
             let url = Url::parse(&remote.url).map_err(|_| LinkError::NotAPost)?;
             return Ok(Self { url, author: String::new(), id: remote.id.clone(), server: Some(server.to_owned()) });

@@ -24,7 +24,7 @@ pub(super) fn end_children(name: &str) {
 }
 
 #[expect(unsafe_code, reason = "the standard library has no such call")]
-pub(super) fn unmap_code() {
+pub(crate) fn unmap_code() {
     let Ok(smaps) = fs::read("/proc/self/smaps") else { return };
     let mut unchanged = unchanged_mappings(&String::from_utf8_lossy(&smaps));
     // SAFETY: the callback gets the type that it expects, which outlives the call

@@ -2,7 +2,7 @@ use contract::accounts::{ComeBack, ConnectFlow};
 use contract::program::OpenLink;
 use yew::prelude::*;
 
-use super::connect::minutes_left;
+use super::connecting::minutes_left;
 use super::paste::Paste;
 use crate::components::{Button, Icon, Look};
 use crate::frame::context::use_frame;

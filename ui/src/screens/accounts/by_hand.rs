@@ -4,7 +4,7 @@ use contract::ApiError;
 use yew::prelude::*;
 
 use super::address::Fault;
-use super::connect::{Action, Field as At, Form};
+use super::connecting::{Action, Field as At, Form};
 use crate::components::{Button, Field, Look, Notice, NoticeTone, Switch, TextInput};
 use crate::frame::context::use_frame;
 use crate::platform;

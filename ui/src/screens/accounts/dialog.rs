@@ -15,7 +15,7 @@ use yew::prelude::*;
 use super::browser::Browser;
 use super::by_hand::ByHandForm;
 use super::choose::Choose;
-use super::connect::{Action, Connect, Order, Step, Way, needs_app};
+use super::connecting::{Action, Connect, Order, Step, Way, needs_app};
 use super::form::{ChooseNetwork, SignInForm};
 use super::join::{use_join, use_only_persona};
 use super::plugin::PluginForm;

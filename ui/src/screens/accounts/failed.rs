@@ -1,7 +1,7 @@
 use contract::{ApiError, Code};
 use yew::prelude::*;
 
-use super::connect::{Remedy, remedy};
+use super::connecting::{Remedy, remedy};
 use crate::components::{Button, Icon, Notice, NoticeTone};
 use crate::frame::context::use_frame;
 use crate::route::{Route, use_go};

@@ -3,11 +3,11 @@
 use contract::program::OpenLink;
 use contract::{ApiError, Code};
 use domain::network::descriptor::{Address, DESCRIPTORS};
-use domain::service::Service;
+use domain::publishing_service::Service;
 use yew::prelude::*;
 
 use super::address::{Fault, is_app_password};
-use super::connect::{Action, Field as At, Form, Remedy, Way, remedy};
+use super::connecting::{Action, Field as At, Form, Remedy, Way, remedy};
 use super::failed::Failed;
 use super::plugin::{PluginChoices, PluginsLink};
 use super::ways::Carrier;

@@ -22,11 +22,11 @@ use domain::id::AccountId;
 use domain::network::Network;
 use domain::team::Permission;
 pub use ui_state::screens::accounts::address;
-use ui_state::screens::accounts::{connect, limits};
+use ui_state::screens::accounts::{connecting, limits};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use self::connect::Action;
+use self::connecting::Action;
 use self::dialog::TESTED_AT_ONCE;
 use self::row::AccountRow;
 use crate::backend::{call, use_query_if};
@@ -38,7 +38,7 @@ use crate::route::Route;
 use crate::state::keys::Cmd;
 
 pub use self::browser::Browser;
-pub use self::connect::Connect;
+pub use self::connecting::Connect;
 pub use self::dialog::ConnectDialog;
 pub use self::failed::Failed;
 

@@ -6,7 +6,7 @@ use contract::plugin_accounts::ConnectPlugin;
 use domain::network::plugin::{FieldKind, PluginField};
 use yew::prelude::*;
 
-use super::connect::{Action, Form};
+use super::connecting::{Action, Form};
 use super::failed::Failed;
 use crate::backend::use_query;
 use crate::components::{Avatar, Button, Field, Look, Select, TextInput};

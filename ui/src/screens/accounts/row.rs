@@ -9,7 +9,9 @@ use contract::teams::{EntrustAccount, PublisherView};
 use domain::account::{Account, Health, SignIn};
 use domain::id::AccountId;
 use domain::network::descriptor::Address;
+use domain::publishing_service::Service;
 use domain::text::rulebook;
+use ui_state::screens::accounts::carriers::caveats;
 use yew::prelude::*;
 
 use super::connection_check::ConnectionFindings;
@@ -174,8 +176,8 @@ pub fn AccountRow(props: &Props) -> Html {
             { picture_field }
             if is_expanded {
                 { facts(props, texts, &clock, &toaster) }
-                if let Some(service) = account.service() {
-                    <p class="sm muted account-says">{ texts.connect.sees_posts(service.name()) }{ " " }{ texts.connect.caveats(service) }</p>
+                if let Some(service) = Service::of(account) {
+                    <p class="sm muted account-says">{ texts.connect.sees_posts(service.name()) }{ " " }{ caveats(&texts.connect, service) }</p>
                 } else if unverified {
                     <p class="sm muted account-says">{ texts.connect.direct_privacy(account.network.name()) }{ " " }{ texts.networks.unverified(account.network.name()) }</p>
                 }
@@ -213,7 +215,7 @@ fn advice(account: &Account, texts: &'static Texts, clock: &Clock) -> Option<Str
     let t = &texts.accounts;
     match account.health {
         Health::ReconnectNeeded { since } => Some(t.advice_reconnect(
-            account.service().map_or(account.network.name(), |service| service.name()),
+            Service::of(account).map_or(account.network.name(), |service| service.name()),
             &clock.relative(since),
         )),
         Health::Unreachable { since } => Some(t.advice_silent(account.host(), &clock.relative(since))),
@@ -230,7 +232,7 @@ fn facts(props: &Props, texts: &'static Texts, clock: &Clock, toaster: &crate::f
         || account.network.descriptor().is_some_and(|descriptor| descriptor.ways_back.is_empty());
     let sign_in = match account.sign_in {
         _ if account.network.is_plugin() => texts.plugin_accounts.through_plugin(),
-        SignIn::AppPassword if account.service().is_some() => texts.connect.api_key(),
+        SignIn::AppPassword if Service::of(account).is_some() => texts.connect.api_key(),
         SignIn::AppPassword if has_token => texts.networks.by_token(),
         SignIn::AppPassword => t.by_app_password(),
         SignIn::OAuth => t.by_browser(),
@@ -277,7 +279,7 @@ fn facts(props: &Props, texts: &'static Texts, clock: &Clock, toaster: &crate::f
         <dl class="facts">
             { fact(t.limits(), html! { <span title={source}>{ figures }</span> }) }
             if props.shared && !by_hand { { fact(t.published_by(), html! { { t.publishes(&props.view.published_by) } }) } }
-            if !by_hand { { fact(t.sign_in(), html! { <>{ sign_in }if account.service().is_none() { { ", " }{ ends } }</> }) } }
+            if !by_hand { { fact(t.sign_in(), html! { <>{ sign_in }if Service::of(account).is_none() { { ", " }{ ends } }</> }) } }
             <MonthFact account={account.clone()} />
             if by_hand {
                 { fact(t.sign_in(), html! { { sign_in } }) }

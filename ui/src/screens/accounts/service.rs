@@ -2,12 +2,14 @@
 
 use contract::accounts::Connected;
 use contract::program::OpenLink;
-use contract::services::{ChannelView, ConnectService, ListServiceChannels};
+use contract::service_channels::{ConnectService, ListServiceChannels};
+use contract::services::ChannelView;
 use contract::vault::Secret;
 use contract::{ApiError, Code};
 use domain::id::AccountId;
 use domain::network::Network;
-use domain::service::Service;
+use domain::publishing_service::Service;
+use ui_state::screens::accounts::carriers::{caveats, terms};
 use ui_state::screens::accounts::service::{is_usable, preselected};
 use yew::prelude::*;
 
@@ -64,7 +66,7 @@ pub fn ServiceForm(props: &Props) -> Html {
     html! {
         <form class="sign-in stack" novalidate=true onsubmit={submit.reform(|event: SubmitEvent| event.prevent_default())}>
             { failure(attempt.error(), &submit, props) }
-            <p>{ t.key_steps(about.name) }{ " " }{ match service { Service::Buffer => t.buffer_key(), Service::Postiz => t.postiz_key() } }{ " " }
+            <p>{ t.key_steps(about.name) }{ " " }{ match service { Service::Buffer => t.buffer_key(), Service::Postiz => t.postiz_key(), _ => "" } }{ " " }
                 <button type="button" class="link" onclick={open}>{ t.open_key_page(about.name) }</button></p>
             <Field id={KEY} label={t.api_key()} hint={t.api_key_hint()} error={error.clone()}>
                 <TextInput id={KEY} kind="password" value={(*key).clone()} oninput={key.setter().to_callback()} autofocus=true
@@ -76,8 +78,8 @@ pub fn ServiceForm(props: &Props) -> Html {
                         readonly={busy} onenter={submit} />
                 </Field>
             }
-            <p class="hint">{ t.terms(service).join(" ") }</p>
-            <p class="hint">{ t.caveats(service) }</p>
+            <p class="hint">{ terms(t, service).join(" ") }</p>
+            <p class="hint">{ caveats(t, service) }</p>
             <div class="row form-foot">
                 <Button look={Look::Quiet} onclick={props.on_back.reform(|_: MouseEvent| ())}>{ texts.frame.back() }</Button>
                 <span class="grow" />

@@ -5,11 +5,11 @@ use contract::network::ListNetworks;
 use contract::services::SwitchToManual;
 use domain::id::AccountId;
 use domain::network::Network;
-pub use ui_state::screens::accounts::ways::Carrier;
-use ui_state::screens::accounts::ways::easiest_first;
+pub use ui_state::screens::accounts::carriers::Carrier;
+use ui_state::screens::accounts::carriers::{easiest_first, summary};
 use yew::prelude::*;
 
-use super::connect::{Action, Way, needs_app};
+use super::connecting::{Action, Way, needs_app};
 use crate::backend::use_query;
 use crate::components::policies::closing_dates;
 use crate::components::{Button, Glyph, Icon, Look, Skeleton};
@@ -63,7 +63,7 @@ pub fn ChooseWay(props: &Props) -> Html {
             &id,
             &name,
             badge,
-            &t.summary(carrier, network, has_app),
+            &summary(t, carrier, network, has_app),
             Callback::from(move |_| {
                 on_act.emit(Action::Carrier(carrier));
                 // saved keys are for the browser, also where a token would come first

@@ -9,6 +9,7 @@ use domain::document::contact::Contact;
 use domain::mentions::{Style, can_link};
 use domain::network::Network;
 use domain::post::Draft;
+use domain::publishing_service::Service;
 pub use ui_state::screens::compose::mentioned::MentionEdit;
 use yew::prelude::*;
 
@@ -90,7 +91,7 @@ fn per_network(contact: &Contact, accounts: &[Account], t: &'static ContactsText
         let text = match (contact.handles.get(&account.network), Style::of(account.network)) {
             (Some(_), Style::Handle(_)) => shown,
             (Some(_), _) if account.is_by_hand() => t.tag_manually(&shown),
-            (Some(_), _) if account.network == Network::Facebook && account.service().is_none() => {
+            (Some(_), _) if account.network == Network::Facebook && Service::of(account).is_none() => {
                 t.linked_on_facebook(&shown)
             }
             (Some(id), _) if can_link(account, id) => t.linked(&shown),

@@ -8,6 +8,7 @@ use domain::document::{Body as _, FieldError, Problem};
 use domain::id::{AccountId, DocumentId};
 use domain::mentions::Style;
 use domain::network::Network;
+use domain::publishing_service::Service;
 use yew::prelude::*;
 
 use super::look_up::LookUp;
@@ -70,7 +71,7 @@ pub fn ContactForm(props: &Props) -> Html {
     };
     let able_to_search = |network: Network| -> Vec<AccountId> {
         on(network)
-            .filter(|account| !account.is_by_hand() && account.service().is_none())
+            .filter(|account| !account.is_by_hand() && Service::of(account).is_none())
             .map(|account| account.id)
             .collect()
     };

@@ -12,7 +12,7 @@ use contract::changes::Undo;
 use contract::import::{Columns, DateOrder, ImportPosts, ImportPreview, Imported, Layout, PreviewImport};
 use contract::{ApiError, Code};
 use domain::id::AccountId;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use ui_state::screens::import::choose_date;
 use yew::platform::spawn_local;
 use yew::prelude::*;

@@ -5,11 +5,10 @@ use std::rc::Rc;
 use contract::Code;
 use contract::accounts::ListAccounts;
 use contract::program::OpenLink;
-use contract::service_import::{
-    ImportFromService, ImportedFromService, PreviewServiceImport, ServiceImportPreview, Skipped,
-};
+use contract::service_import::{ImportedFromService, ServiceImportPreview, Skipped};
+use contract::service_posts::{ImportFromService, PreviewServiceImport};
 use contract::vault::Secret;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use yew::prelude::*;
 
 use super::service_posts::{Choice, ChoosePosts, post_line};
@@ -92,7 +91,8 @@ pub fn ServiceImport(props: &Props) -> Html {
             let show = show.clone();
             attempt.run(access.clone(), move |found| show.set(Some(Rc::new(found))));
         });
-        let is_connected = accounts.iter().any(|view| !view.account.removed && view.account.service() == Some(service));
+        let is_connected =
+            accounts.iter().any(|view| !view.account.removed && Service::of(&view.account) == Some(service));
         let open =
             Callback::from(move |_: MouseEvent| toaster.run_quietly(OpenLink { url: about.key_page.to_owned() }));
         let body = html! {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use contract::service_import::{ImportChannel, ServiceImportPreview, ServicePost, Skipped};
 use domain::id::AccountId;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use yew::prelude::*;
 
 use crate::components::{Notice, NoticeTone, Select};

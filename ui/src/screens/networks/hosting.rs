@@ -4,6 +4,7 @@ use contract::media_host::{ForgetBucket, GetMediaHost, ListUploads, SaveBucket};
 use contract::vault::Secret;
 use domain::account::Account;
 use domain::network::Network;
+use domain::publishing_service::Service;
 use yew::prelude::*;
 
 use crate::backend::{call, use_action, use_query, use_query_if};
@@ -117,7 +118,7 @@ pub fn MediaHostWarning(props: &WarningProps) -> Html {
     };
     let onclick = Callback::from(|()| crate::platform::focus_when_drawn("bucket-add"));
     let actions = html! { <To route={Route::Advanced} class="btn" {onclick}>{ t.open_settings() }</To> };
-    html! { <Notice tone={NoticeTone::Warn} {actions}><p>{ t.missing(account.service().map_or(account.network.name(), |service| service.name())) }</p></Notice> }
+    html! { <Notice tone={NoticeTone::Warn} {actions}><p>{ t.missing(Service::of(account).map_or(account.network.name(), |service| service.name())) }</p></Notice> }
 }
 
 #[derive(Properties, PartialEq)]

@@ -8,6 +8,7 @@ use domain::media::Media;
 use domain::network::Network;
 use domain::network::options::{Needs, OptionSpec, OptionValue, OptionViolation, Options, violations_with_files};
 use domain::post::Draft;
+use domain::publishing_service::Service;
 use yew::prelude::*;
 
 use super::field::field;
@@ -71,7 +72,7 @@ impl Props {
 
     /// Names the options that aren't offered because of the account's service.
     fn unavailable(&self, network: Network, texts: &Texts) -> Option<String> {
-        let service = self.accounts.iter().find(|account| account.network == network)?.service()?;
+        let service = self.accounts.iter().find(|account| account.network == network).and_then(Service::of)?;
         let specs =
             network.options().iter().filter(|spec| spec.only_with.is_empty() && !self.carries(network, spec.key));
         let labels: Vec<_> = specs.map(|spec| network_texts::rules(texts.language).label(spec.label)).collect();

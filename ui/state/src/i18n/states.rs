@@ -4,6 +4,7 @@ use domain::account::Account;
 use domain::job::{JobState, Reason, Refusal};
 use domain::network::descriptor::is_temporary;
 use domain::post::PostStatus;
+use domain::publishing_service::Service;
 
 use super::Texts;
 
@@ -49,7 +50,7 @@ impl Texts {
     /// What happened to a delivery and what to do, in a sentence or two.
     pub fn reason(&self, reason: &Reason, state: JobState, account: &Account) -> String {
         let (t, network) = (&self.states, account.network);
-        let name = account.service().map_or(network.name(), |service| service.name());
+        let name = Service::of(account).map_or(network.name(), |service| service.name());
         let text = match reason {
             Reason::RefusedByNetwork { status, detail }
                 if let Some(sentence) =

@@ -12,9 +12,11 @@ use std::path::PathBuf;
 use contract::accounts::ListAccounts;
 use contract::connection_check::{CheckConnection, Status};
 use contract::library::{AddMedia, DeleteMedia};
-use contract::program::{GetProgram, Publishing};
+use contract::program::Publishing;
+use contract::status::GetProgram;
 use contract::{ApiError, Code};
 use domain::account::Account;
+use domain::publishing_service::Service;
 use engine::Host;
 use engine::ports::Place;
 use futures::FutureExt as _;
@@ -109,7 +111,7 @@ fn notice(account: &Account, plan: &Plan, can_delete: bool) -> String {
             false => format!("Sendoff CANNOT DELETE them. You will have to delete them on {network} yourself."),
         },
     ];
-    if account.service().is_none() && account.network.descriptor().is_some_and(|it| it.prices.is_some()) {
+    if Service::of(account).is_none() && account.network.descriptor().is_some_and(|it| it.prices.is_some()) {
         lines.push(format!("{network} charges your app for publishing and reading them."));
     }
     lines.join("\n")

@@ -9,6 +9,7 @@ use contract::{ApiError, Code};
 use domain::account::{Account, SignIn};
 use domain::id::PostId;
 use domain::network::Network;
+use domain::publishing_service::Service;
 use jiff::Timestamp;
 use serde::Serialize;
 use serde_json::json;
@@ -89,7 +90,7 @@ impl Report {
             started_at: now,
             network: account.network,
             sign_in: account.sign_in,
-            service: account.service().map(|service| service.name()),
+            service: Service::of(account).map(|service| service.name()),
             connection,
             posts: Vec::new(),
             skipped: BTreeMap::new(),

@@ -2,7 +2,7 @@
 
 use contract::{ApiError, Code};
 use domain::account::Account;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use networks::SignedIn;
 
 /// Its posts were signed off for the account that its name stands for, so the sign-in must be that account's.

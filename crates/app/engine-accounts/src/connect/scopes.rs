@@ -2,6 +2,7 @@
 
 use contract::accounts::StartConnect;
 use domain::id::AccountId;
+use domain::publishing_service::Service;
 use engine_core::engine::Engine;
 use networks::Adapter;
 use networks::inbox::Access;
@@ -23,7 +24,7 @@ pub(super) async fn unwanted(
 /// `None` for an account that doesn't have its own sign-in yet.
 async fn had_inbox(engine: &Engine, adapter: &dyn Adapter, account: AccountId) -> Option<bool> {
     let account = engine.account(account).await.ok()?;
-    if account.sign_in != domain::account::SignIn::OAuth || account.service().is_some() {
+    if account.sign_in != domain::account::SignIn::OAuth || Service::of(&account).is_some() {
         return None;
     }
     let Ok(credential) = engine.stored(&account).await else { return Some(false) };

@@ -8,7 +8,7 @@ use contract::{ApiError, Code};
 use domain::account::{Account, Health, Limits, Profile, SignIn};
 use domain::job::{Job, JobState};
 use domain::network::options::violations_with_files;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use domain::text::ImageFacts;
 use domain::{Mutation, content_violations};
 use engine_core::dispatch::{Call, handler};
@@ -23,7 +23,7 @@ const JOBS_MAX: u64 = 100_000;
 
 /// Whether this sign-in gives the account a new identity instead of renewing its login.
 pub(super) fn is_switch(account: &Account, new: &SignedIn) -> bool {
-    let has_service = account.service().or_else(|| Service::of_id(&new.profile.remote_id)).is_some();
+    let has_service = Service::of(account).or_else(|| Service::of_id(&new.profile.remote_id)).is_some();
     let differs = account.profile.remote_id != new.profile.remote_id || account.server != new.server.origin();
     account.is_by_hand() || (has_service && differs)
 }
@@ -54,7 +54,7 @@ async fn open_jobs(engine: &Engine, account: &Account) -> Result<Vec<Job>, ApiEr
 
 /// Refuses a service through which scheduled posts would fail.
 async fn require_carried(engine: &Engine, switched: &Account) -> Result<(), ApiError> {
-    let Some(service) = switched.service() else { return Ok(()) };
+    let Some(service) = Service::of(switched) else { return Ok(()) };
     let mut affected = Vec::new();
     for job in open_jobs(engine, switched).await? {
         let post = engine.post(job.post).await?;

@@ -13,7 +13,7 @@ use std::sync::Arc;
 use contract::ApiError;
 use contract::facts::{Contradiction, ContradictionKind, FactKind, Passage};
 use domain::document::fact::Fact;
-use domain::document::{Kind, Typed};
+use domain::document::{Type, Typed};
 use domain::id::PersonaId;
 use domain::text::phrases::Words;
 use engine_core::blocking::blocking;
@@ -96,7 +96,7 @@ impl Indexed {
 }
 
 pub async fn stored(engine: &Engine, persona: PersonaId) -> Result<Vec<Typed<Fact>>, ApiError> {
-    let documents = engine.store.documents_of(Kind::Fact.wire(), persona).await.map_err(storage)?;
+    let documents = engine.store.documents_of(Type::Fact.wire(), persona).await.map_err(storage)?;
     Ok(documents.iter().filter_map(|document| document.read()).collect())
 }
 

@@ -7,7 +7,7 @@ use contract::ApiError;
 use contract::facts::{ListOutdatedPosts, OutdatedPost};
 use contract::image_cards::{ListOutdatedCards, OutdatedCard};
 use domain::document::image_card::ImageCard;
-use domain::document::{Kind, Typed};
+use domain::document::{Type, Typed};
 use domain::id::{MediaId, PersonaId, PostId, SeriesId};
 use domain::post::{Draft, Post};
 use domain::series::Series;
@@ -95,7 +95,7 @@ async fn list_outdated_cards(call: &Call, _: ListOutdatedCards) -> Result<Vec<Ou
         if indexed.is_empty() {
             continue;
         }
-        let stored = store.documents_of(Kind::ImageCard.wire(), persona.id).await.map_err(storage)?;
+        let stored = store.documents_of(Type::ImageCard.wire(), persona.id).await.map_err(storage)?;
         let cards: Vec<Typed<ImageCard>> = stored.iter().filter_map(|document| document.read()).collect();
         let pictures: Vec<MediaId> = cards.iter().flat_map(|card| &card.text.pictures).map(|one| one.media).collect();
         let in_library = store.names_of_files(&pictures).await.map_err(storage)?;

@@ -1,6 +1,5 @@
-use contract::program::{
-    ChangeSettings, FinishWelcome, GetProgram, LeaveSample, Misplaced, NamePerson, OpenLink, Program, Saved, Settings,
-};
+use contract::program::{ChangeSettings, FinishWelcome, LeaveSample, Misplaced, NamePerson, OpenLink, Saved, Settings};
+use contract::status::Program;
 use contract::vault::VaultState;
 use contract::{ApiError, Code};
 use domain::Mutation;
@@ -13,29 +12,27 @@ use crate::errors::storage;
 use crate::host::WELCOMED;
 use crate::settings;
 
-#[handler]
-async fn get_program(call: &Call, _: GetProgram) -> Result<Program, ApiError> {
+/// Everything but `overdue`, which the publisher knows.
+#[boxed::boxed]
+pub async fn status(call: &Call) -> Result<Program, ApiError> {
     let engine = &call.engine;
     let person = engine.name_of(engine.person).await?.unwrap_or_default();
     let welcomed =
         engine.sample || engine.team.is_some() || engine.store.setting(WELCOMED).await.map_err(storage)?.is_some();
-    Ok(Program {
-        version: call.host.version().to_owned(),
-        profile: engine.folder.display().to_string(),
-        sample: engine.sample,
-        person,
-        welcomed,
-        settings: engine.settings(),
-        zone: engine.zone(),
-        vault: if engine.sample { VaultState::Sample } else { engine.vault.state() },
-        passphrase: engine.vault.has_passphrase(),
-        encrypted: engine.is_encrypted(),
-        publishing: call.host.publishing_state(engine),
-        now: engine.now(),
-        misplaced: engine.store.warnings().first().filter(|_| !engine.sample).map(misplaced),
-        failing_jobs: call.host.failing_jobs(),
-        persona: crate::personas::remembered(engine).await?,
-    })
+    let vault = if engine.sample { VaultState::Sample } else { engine.vault.state() };
+    let mut program = Program::new(engine.settings(), vault, call.host.publishing_state(engine), engine.now());
+    program.version = call.host.version().to_owned();
+    program.profile = engine.folder.display().to_string();
+    program.sample = engine.sample;
+    program.person = person;
+    program.welcomed = welcomed;
+    program.zone = engine.zone();
+    program.passphrase = engine.vault.has_passphrase();
+    program.encrypted = engine.is_encrypted();
+    program.misplaced = engine.store.warnings().first().filter(|_| !engine.sample).map(misplaced);
+    program.failing_jobs = call.host.failing_jobs();
+    program.persona = crate::personas::remembered(engine).await?;
+    Ok(program)
 }
 
 fn misplaced(warning: &Warning) -> Misplaced {

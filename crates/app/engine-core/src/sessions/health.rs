@@ -8,6 +8,7 @@ use domain::account::{Account, Health};
 use domain::id::AccountId;
 use domain::job::Refusal;
 use domain::network::Network;
+use domain::publishing_service::Service;
 use domain::team::Right;
 use networks::{CallError, SignedIn};
 
@@ -53,8 +54,7 @@ impl Engine {
                     let health = Health::Unreachable { since: self.now() };
                     self.mutate(Mutation::RecordHealth { account: account.id, health }).await?;
                 }
-                Err(account
-                    .service()
+                Err(Service::of(account)
                     .map_or_else(|| errors::call(&error), |service| self.service_error(service, &error)))
             }
         }

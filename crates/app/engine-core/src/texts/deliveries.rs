@@ -70,7 +70,8 @@ impl PublisherTexts {
     }
 
     fn at_service(self, detail: &str) -> Option<String> {
-        domain::service::Service::of_accepted(detail).map(|service| self.root().services.accepted(service.name()))
+        domain::publishing_service::Service::of_accepted(detail)
+            .map(|service| self.root().services.accepted(service.name()))
     }
 
     /// `None` if the stored detail is no [`Unsent`].

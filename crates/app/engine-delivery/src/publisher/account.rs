@@ -3,6 +3,7 @@
 use contract::{Origin, Tag};
 use domain::account::Account;
 use domain::job::{Reason, Refusal};
+use domain::publishing_service::Service;
 use engine_core::engine::Engine;
 use engine_core::sessions::NoSession;
 use engine_core::unsent::Unsent;
@@ -52,7 +53,7 @@ pub(super) async fn is_available(engine: &Engine, account: &Account) -> bool {
         return true;
     }
     // checks would use up a service's quota
-    let is_back = account.service().is_none()
+    let is_back = Service::of(account).is_none()
         && refusal(engine, account).await.is_some()
         && engine.sessions.may_recheck(account.id, engine.ports.clock.uptime())
         && engine.check_account(account).await.is_ok();

@@ -5,6 +5,7 @@ use domain::account::Account;
 use domain::media::MediaType;
 use domain::network::options::Options;
 use domain::post::Image;
+use domain::publishing_service::Service;
 use engine_core::engine::Engine;
 use engine_media::attachments::{document_from_images, read};
 use networks::{ImageFile, MediaHelp, PrepareError};
@@ -42,7 +43,7 @@ async fn read_all(
     let document = match options.file(network, "document") {
         Some(id) => Some(read(engine, id).await?.1),
         // a service makes its own
-        None if account.service().is_some() => None,
+        None if Service::of(account).is_some() => None,
         None => document_from_images(engine, network, options, images).await?,
     };
     help.document = document.map(|bytes| file(MediaType::Pdf, bytes));

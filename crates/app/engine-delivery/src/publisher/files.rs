@@ -14,7 +14,7 @@ use domain::media::{Media, MediaType};
 use domain::network::descriptor::MediaTransport;
 use domain::network::options::Options;
 use domain::post::{Content, Image, Outgoing};
-use domain::service::Service;
+use domain::publishing_service::Service;
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
@@ -85,7 +85,7 @@ pub(super) async fn prepare(
     images: &[Image],
 ) -> Result<String, PrepareError> {
     // the first part's request held the whole thread, so nothing of it is ever sent a second time
-    let service = job.remote().and_then(|first| Service::of_id(&first.id).or_else(|| account.service()));
+    let service = job.remote().and_then(|first| Service::of_id(&first.id).or_else(|| Service::of(account)));
     if let Some(service) = service {
         let sentence = engine.texts().services.rest_not_confirmed(service.name(), account.network.name());
         return Err(PrepareError::BreaksRules { sentence });
@@ -95,7 +95,7 @@ pub(super) async fn prepare(
     let retries = super::temporary::retries(job, account.network);
     let mut help = MediaHelp { retries, progress: &report, ..extra_files(engine, account, &input, images).await? };
     Box::pin(add_for_service(engine, (job, account), &input, images, &mut help)).await?;
-    if account.service().is_some() || account.media_transport() != MediaTransport::Fetched || images.is_empty() {
+    if Service::of(account).is_some() || account.media_transport() != MediaTransport::Fetched || images.is_empty() {
         return adapter.prepare_with(credential, input, &help).await;
     }
     let Some(bucket) = bucket::read(engine).await.map_err(|_| PrepareError::StillProcessing)? else {
@@ -145,7 +145,7 @@ pub(super) async fn prepare_scheduled(
 
 /// The parts that go out with the request for part `next`. A service gets the whole thread at once.
 pub(super) fn parts_of_request<'a>(content: &'a Content, account: &Account, next: usize) -> Vec<Outgoing<'a>> {
-    content.outgoing().skip(next).take(if account.service().is_some() { usize::MAX } else { 1 }).collect()
+    content.outgoing().skip(next).take(if Service::of(account).is_some() { usize::MAX } else { 1 }).collect()
 }
 
 /// Adds the rest of the thread and, for a service that downloads files, the URLs of all of them.
@@ -156,7 +156,7 @@ async fn add_for_service(
     images: &[Image],
     help: &mut MediaHelp<'_>,
 ) -> Result<(), PrepareError> {
-    let Some(service) = account.service() else { return Ok(()) };
+    let Some(service) = Service::of(account) else { return Ok(()) };
     // if the post has changed since its first part was read, the ticket is refused
     let (post, _) = load(engine, job).await.ok_or(PrepareError::StillProcessing)?;
     let content = post.draft.sent_to(account).ok_or(PrepareError::StillProcessing)?;

@@ -7,6 +7,7 @@ use domain::Mutation;
 use domain::account::Account;
 use domain::job::{Claims, Job, JobState, Lookup};
 use domain::network::Network;
+use domain::publishing_service::Service;
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use fail::fail_point;
@@ -26,7 +27,7 @@ pub(super) async fn look_up(engine: &Engine, job: Job, steady_for: impl Fn(Durat
             let detail = similar::record(engine, &job, posts).await;
             // if it is ours, Mastodon answers the repeat with it. The job's rules allow a repeat only while the key is known
             let key_decides =
-                account.network == Network::Mastodon && account.service().is_none() && account.honours_keys();
+                account.network == Network::Mastodon && Service::of(&account).is_none() && account.honours_keys();
             Ok(if key_decides { Lookup::Absent } else { Lookup::Unknown { detail } })
         }
         found => found,

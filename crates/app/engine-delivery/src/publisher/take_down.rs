@@ -8,6 +8,7 @@ use domain::Mutation;
 use domain::account::Account;
 use domain::id::JobId;
 use domain::job::{Decision, Job, JobState, Lookup, Remote};
+use domain::publishing_service::Service;
 use engine_core::engine::Engine;
 use engine_core::errors;
 use jiff::Timestamp;
@@ -149,7 +150,7 @@ async fn stop(engine: &Engine, job: Job) -> Result<Job, ApiError> {
 
 fn ensure_deletable(engine: &Engine, account: &Account, remote: &Remote) -> Result<(), ApiError> {
     // after a switch, the network would answer "not found" to the service's id, which counts as deleted
-    if let Some(service) = domain::service::Service::of_id(&remote.id).or_else(|| account.service()) {
+    if let Some(service) = Service::of_id(&remote.id).or_else(|| Service::of(account)) {
         let sentence = engine.texts().services.cannot_delete(service.name(), account.network.name());
         return Err(ApiError::new(Code::BadRequest, sentence));
     }

@@ -1,7 +1,8 @@
 //! The publisher's lock and its watch on the clock.
 
 use contract::Tag;
-use contract::program::{GetProgram, Publishing};
+use contract::program::Publishing;
+use contract::status::GetProgram;
 use engine_core::locks;
 use engine_fixtures::Laptop;
 

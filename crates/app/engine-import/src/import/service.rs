@@ -3,17 +3,15 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use contract::service_import::{
-    ImportChannel, ImportFromService, ImportedFromService, PreviewServiceImport, ServiceImportPreview, ServicePost,
-    Skipped,
-};
+use contract::service_import::{ImportChannel, ImportedFromService, ServiceImportPreview, ServicePost, Skipped};
+use contract::service_posts::{ImportFromService, PreviewServiceImport};
 use contract::vault::Secret;
 use contract::{ApiError, BadInput, Code};
 use domain::account::Account;
 use domain::id::{MediaId, PostId};
 use domain::job::{Job, JobState};
 use domain::post::{Content, Draft, Image, Part, Target};
-use domain::service::Service;
+use domain::publishing_service::Service;
 use domain::text::{NetworkRules, Rule};
 use engine_accounts::services::connected_channels;
 use engine_core::dispatch::{Call, handler};

@@ -3,6 +3,7 @@
 use contract::ApiError;
 use domain::account::Account;
 use domain::network::Network;
+use domain::publishing_service::Service;
 use engine_core::engine::{Engine, Shared};
 use engine_core::sessions::NoSession;
 use jiff::Timestamp;
@@ -45,7 +46,7 @@ impl Problem {
 pub(super) async fn accounts(engine: &Engine, network: Network) -> Result<Vec<Account>, ApiError> {
     let mut accounts: Vec<Account> = engine.accounts().await?.into_values().collect();
     accounts.retain(|account| {
-        account.network == network && !account.removed && !account.is_by_hand() && account.service().is_none()
+        account.network == network && !account.removed && !account.is_by_hand() && Service::of(account).is_none()
     });
     accounts.sort_by_key(|account| std::cmp::Reverse(account.created_at));
     Ok(accounts)

@@ -5,7 +5,7 @@ use contract::services::{CheckFirstComment, FirstCommentWarning};
 use domain::id::AccountId;
 use domain::job::{DAY_S, Job, JobState, RemoteNote, plus};
 use domain::post::Post;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::storage;

@@ -5,8 +5,8 @@ use domain::account::{Account, Health, Limits, Profile, SignIn};
 use domain::id::AccountId;
 use domain::job::plus;
 use domain::network::Network;
+use domain::publishing_service::Service;
 use domain::server::PdsLimits;
-use domain::service::Service;
 use jiff::Timestamp;
 
 use super::team::{BUSINESS, Person};

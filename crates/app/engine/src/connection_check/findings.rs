@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use contract::connection_check::{ConnectionCheck, Finding, Status, Topic};
 use contract::{ApiError, Code};
 use domain::account::{Account, SignIn};
+use domain::publishing_service::Service;
 use engine_core::texts::ConnectionCheckTexts;
 use jiff::Timestamp;
 use networks::inspection::{AppMode, Inspection, Permissions, Purpose, Quota, Unit};
@@ -24,7 +25,7 @@ impl<'a> Findings<'a> {
     pub fn new(t: ConnectionCheckTexts, account: &'a Account) -> Self {
         Self {
             t,
-            name: account.service().map_or(account.network.name(), |service| service.name()),
+            name: Service::of(account).map_or(account.network.name(), |service| service.name()),
             is_bot: account.sign_in == SignIn::AppPassword
                 && account.network.descriptor().is_some_and(|it| it.ways_back.is_empty()),
             has_unified_login: account.has_unified_login(),

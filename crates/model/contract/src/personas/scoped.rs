@@ -138,7 +138,7 @@ const FOLLOWING: &[&str] = &[
     reports::PreviewReport::NAME,
     semantic_search::FindPostsByMeaning::NAME,
     series::ListSeries::NAME,
-    service_import::ImportFromService::NAME,
+    service_posts::ImportFromService::NAME,
     snippets::DraftTemplate::NAME,
     snippets::ListSnippets::NAME,
     trash::ListTrash::NAME,

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::{Context, Decided, View};
 use crate::document::image_card::ImageCard;
 use crate::document::subtitles::Subtitles;
-use crate::document::{Document, Kind, Write};
+use crate::document::{Document, Type, Write};
 use crate::mutation::Mutation;
 use crate::record::{Key, Record};
 use crate::scope::Scope;
@@ -19,7 +19,7 @@ pub(super) fn apply(context: &Context, set: View<'_>, write: &Write) -> Decided 
     if let Scope::Persona(persona) = document.scope {
         set.persona(persona)?;
     }
-    let is_rule = write.kind == Kind::Automation;
+    let is_rule = write.document_type() == Type::Automation;
     let state = is_rule.then(|| super::automations::written(context, set, old, &document)).transpose()?;
     Ok(std::iter::once(Record::Document(document)).chain(state).collect())
 }

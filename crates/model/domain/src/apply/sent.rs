@@ -4,6 +4,7 @@ use super::posts::jobs_with;
 use super::{Decided, Edition, View};
 use crate::job::Job;
 use crate::post::Post;
+use crate::publishing_service::Service;
 use crate::record::{Key, Record};
 
 /// `jobs` are about to be written with `post`.
@@ -14,7 +15,7 @@ pub(super) fn remember(set: View<'_>, post: &Post, jobs: &mut Vec<Job>) -> Decid
     for job in jobs.iter_mut().filter(|job| !job.state.is_open() && job.unconfirmed().is_some()) {
         if set.job(job.id)?.state.is_open()
             && let Some(Record::Account(account)) = set.whole().find(Key::Account(job.account))?
-            && account.service().is_some()
+            && Service::of(account).is_some()
         {
             job.keep_queued(set.context().actor);
         }

@@ -7,9 +7,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Change, Kind, Type, Verb, Write};
+use super::{Change, Kind, Type, Write};
 use crate::id::{DocumentId, PersonaId};
-use crate::owners::Ownership;
 
 impl Kind {
     pub(super) const PLACEHOLDER: Self = Self::PlanMemory;
@@ -17,78 +16,45 @@ impl Kind {
     pub const fn to_type(self) -> Type {
         Type::ALL[self as usize]
     }
-
-    /// `None` for a type that was added after version 0.4.0.
-    pub fn of(wire: &str) -> Option<Self> {
-        Type::of(wire)?.to_kind()
-    }
-
-    pub const fn wire(self) -> &'static str {
-        self.to_type().wire()
-    }
-
-    pub const fn log_name(self, verb: Verb) -> &'static str {
-        self.to_type().log_name(verb)
-    }
-
-    pub fn of_log_name(name: &str) -> Option<(Self, Verb)> {
-        Type::of_log_name(name).and_then(|(found, verb)| Some((found.to_kind()?, verb)))
-    }
-
-    pub const fn ownership(self) -> Ownership {
-        self.to_type().ownership()
-    }
-}
-
-#[cfg(apply)]
-impl Kind {
-    pub const fn version(self) -> u16 {
-        self.to_type().version()
-    }
-
-    pub const fn right(self) -> crate::team::Right {
-        self.to_type().right()
-    }
-
-    pub const fn feature(self) -> Option<crate::plan::Feature> {
-        self.to_type().feature()
-    }
-
-    pub const fn limit(self) -> Option<crate::plan::Limit> {
-        self.to_type().limit()
-    }
 }
 
 impl Type {
-    const fn to_kind(self) -> Option<Kind> {
+    pub(crate) const fn to_kind(self) -> Option<Kind> {
         if (self as usize) < Kind::ALL.len() { Some(Kind::ALL[self as usize]) } else { None }
     }
 }
 
-impl Write {
-    const VERSION_MAX: u16 = 0xff;
+/// The `kind` and `version` of a [`Write`]. Only this function and its inverse, [`unpack`], know how they hold a newer type.
+const fn pack(of: Type, version: u16) -> (Kind, u16) {
+    // a capped version is still newer than any known one, and can't be mistaken for a type
+    let capped = if version > u8::MAX as u16 { u8::MAX } else { version as u8 };
+    match of.to_kind() {
+        None => (Kind::PLACEHOLDER, u16::from_be_bytes([of as u8, capped])),
+        Some(Kind::PLACEHOLDER) => (Kind::PLACEHOLDER, capped as u16),
+        Some(kind) => (kind, version),
+    }
+}
 
+const fn unpack(kind: Kind, version: u16) -> (Type, u16) {
+    let [high, low] = version.to_be_bytes();
+    let index = high as usize;
+    let is_newer_type = matches!(kind, Kind::PLACEHOLDER) && index >= Kind::ALL.len() && index < Type::ALL.len();
+    if is_newer_type { (Type::ALL[index], low as u16) } else { (kind.to_type(), version) }
+}
+
+impl Write {
     pub(super) const fn new(document: DocumentId, of: Type, version: u16, change: Change) -> Self {
-        // still newer than any known version, and can't be mistaken for a type
-        let low = if version > Self::VERSION_MAX { Self::VERSION_MAX } else { version };
-        let (kind, version) = match of.to_kind() {
-            None => (Kind::PLACEHOLDER, ((of as u16) << 8) | low),
-            Some(Kind::PLACEHOLDER) => (Kind::PLACEHOLDER, low),
-            Some(kind) => (kind, version),
-        };
+        let (kind, version) = pack(of, version);
         Self { document, kind, version, change, persona: None }
     }
 
     pub const fn document_type(&self) -> Type {
-        match (self.kind, (self.version >> 8) as usize) {
-            (Kind::PLACEHOLDER, index) if index >= Kind::ALL.len() && index < Type::ALL.len() => Type::ALL[index],
-            (kind, _) => kind.to_type(),
-        }
+        unpack(self.kind, self.version).0
     }
 
     /// The writer's [`Body::VERSION`](super::Body::VERSION).
     pub const fn body_version(&self) -> u16 {
-        if self.document_type().to_kind().is_some() { self.version } else { self.version & Self::VERSION_MAX }
+        unpack(self.kind, self.version).1
     }
 }
 
@@ -111,7 +77,7 @@ impl From<StoredWrite> for Write {
 
 impl From<Write> for StoredWrite {
     fn from(write: Write) -> Self {
-        let (r#type, version) = (write.document_type(), write.body_version());
+        let (r#type, version) = unpack(write.kind, write.version);
         Self { document: write.document, r#type, version, change: write.change, persona: write.persona }
     }
 }

@@ -97,7 +97,7 @@ impl Write {
     pub fn has_message_rule(&self) -> bool {
         let base = if let Change::Edit { base, .. } = &self.change { base.as_ref() } else { None };
         let mut triggers = self.body().into_iter().chain(base).filter_map(|body| body.pointer("/when/on"));
-        self.kind == Kind::Automation && triggers.any(|trigger| trigger == "message")
+        self.document_type() == Type::Automation && triggers.any(|trigger| trigger == "message")
     }
 
     /// Whether it has a plug-in's step or trend source, which version 0.2.0 can't read.
@@ -114,7 +114,7 @@ impl Write {
     pub fn has_newer_step(&self) -> bool {
         let base = if let Change::Edit { base, .. } = &self.change { base.as_ref() } else { None };
         let mut steps = self.body().into_iter().chain(base).filter_map(|body| body.get("steps")?.as_array()).flatten();
-        self.kind == Kind::Automation
+        self.document_type() == Type::Automation
             && steps.any(|step| {
                 step.get("do").is_some_and(|name| name == "repost" || name == "add_card" || name == "plan_week")
             })
@@ -127,13 +127,13 @@ impl Write {
 
     /// Every text in it, so that nothing is lost if a server refuses it.
     pub fn words(&self) -> String {
-        if self.kind == Kind::PluginPart {
+        if self.document_type() == Type::PluginPart {
             return self.title();
         }
         let values = self.body().and_then(Value::as_object).into_iter().flat_map(|fields| fields.values());
         let values = values.flat_map(|value| value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice));
-        let values =
-            values.filter_map(|value| if self.kind == Kind::Subtitles { value.get("text") } else { Some(value) });
+        let values = values
+            .filter_map(|value| if self.document_type() == Type::Subtitles { value.get("text") } else { Some(value) });
         let texts = values.filter_map(Value::as_str).filter(|text| !text.is_empty());
         texts.filter(|text| text.parse::<DocumentId>().is_err()).collect::<Vec<_>>().join("\n\n")
     }

@@ -7,7 +7,7 @@ use crate::account::{Account, Limits};
 use crate::job::{Job, plus};
 use crate::network::Network;
 use crate::post::Content;
-use crate::service::Service;
+use crate::publishing_service::Service;
 use crate::text::NetworkRules;
 use crate::text::rulebook::{Placement, first_line};
 
@@ -115,7 +115,7 @@ pub fn obstacle(account: &Account, job: &Job, content: &Content, part: u16, now:
     let published_at = sent.first_ticket_at.unwrap_or(job.due_at);
     let checks = [
         (account.is_by_hand() && !account.sample, Obstacle::Manual),
-        (account.service().or_else(|| Service::of_id(&remote.id)).is_some(), Obstacle::Service),
+        (Service::of(account).or_else(|| Service::of_id(&remote.id)).is_some(), Obstacle::Service),
         (remote.id.is_empty() && !account.sample, Obstacle::NotIdentified),
         (rules.needs_premium && account.profile.limits != Limits::Book { premium: true }, Obstacle::NeedsPremium),
         (rules.window_s.is_some_and(|window_s| now > plus(published_at, window_s)), Obstacle::WindowClosed),

@@ -9,6 +9,7 @@ use crate::id::{ConversationId, MessageId, PersonId};
 use crate::job::Job;
 use crate::network::inbox::Target;
 use crate::post::Post;
+use crate::publishing_service::Service;
 use crate::reply::ReplyTo;
 
 /// A conversation's messages and replies, oldest first.
@@ -155,7 +156,8 @@ impl History {
     }
 
     pub fn obstacle(&self, account: &Account, to: &ReplyTo, now: Timestamp) -> Option<Obstacle> {
-        let is_connected = account.sample || !(account.removed || account.is_by_hand() || account.service().is_some());
+        let is_connected =
+            account.sample || !(account.removed || account.is_by_hand() || Service::of(account).is_some());
         if !is_connected || to.rules(account).is_none() {
             return Some(Obstacle::NotConnected);
         }

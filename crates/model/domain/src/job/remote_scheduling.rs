@@ -8,8 +8,8 @@ use crate::account::Account;
 use crate::hash::ContentHash;
 use crate::id::{AccountId, JobId, PersonId};
 use crate::post::Post;
+use crate::publishing_service::Service;
 use crate::reject::Reject;
-use crate::service::Service;
 use crate::team::Right;
 
 /// A post that a scheduler has, or may have.

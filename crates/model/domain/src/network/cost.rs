@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::account::Account;
 use crate::post::{Content, Draft, Outgoing};
+use crate::publishing_service::Service;
 use crate::text::x::urls;
 
 /// List prices in mills (thousandths of a US dollar).
@@ -46,7 +47,7 @@ impl Sum for Cost {
 impl Prices {
     /// `None` if posting to this account is free. Manual posting always is.
     pub fn of(account: &Account) -> Option<Self> {
-        account.network.descriptor()?.prices.filter(|_| !account.is_by_hand() && account.service().is_none())
+        account.network.descriptor()?.prices.filter(|_| !account.is_by_hand() && Service::of(account).is_none())
     }
 
     /// The cost of each request. A repost costs as much as a plain post, whatever it shares.

@@ -11,7 +11,7 @@ use crate::account::Account;
 use crate::id::MediaId;
 use crate::media::Media;
 use crate::post::{Content, Outgoing};
-use crate::service::{LaterParts, Service};
+use crate::publishing_service::{LaterParts, Service};
 use crate::text::rulebook::first_line;
 use crate::text::{PartText, Rule, measure, x};
 
@@ -165,7 +165,7 @@ const RESTRICTIONS: &[Restriction] = &[
         key: "scheduled_story",
         problem: Invalid,
         what: Restricted::ScheduledStory,
-        is_broken: |post| post.has("story") && post.account.remote_scheduling && post.account.service().is_none(),
+        is_broken: |post| post.has("story") && post.account.remote_scheduling && Service::of(post.account).is_none(),
     },
     // finding the id of another account's post needs a permission that Meta reviews
     Restriction {
@@ -185,7 +185,7 @@ const RESTRICTIONS: &[Restriction] = &[
         what: Restricted::TagsWithoutImage,
         is_broken: |post| {
             let files = post.first_files();
-            let tags_a_video = files.len() == 1 && post.account.service() != Some(Service::Buffer);
+            let tags_a_video = files.len() == 1 && Service::of(post.account) != Some(Service::Buffer);
             post.has("user_tags") && !files.is_empty() && !tags_a_video && files.iter().all(|file| file.kind.is_video())
         },
     },
@@ -195,7 +195,9 @@ const RESTRICTIONS: &[Restriction] = &[
         problem: Invalid,
         what: Restricted::CarouselCollaborators,
         is_broken: |post| {
-            post.has("collaborators") && post.account.service() == Some(Service::Postiz) && post.first_files().len() > 1
+            post.has("collaborators")
+                && Service::of(post.account) == Some(Service::Postiz)
+                && post.first_files().len() > 1
         },
     },
     Restriction {
@@ -205,7 +207,7 @@ const RESTRICTIONS: &[Restriction] = &[
         what: Restricted::SinglePage,
         is_broken: |post| {
             post.has("document_from_images")
-                && post.account.service() == Some(Service::Postiz)
+                && Service::of(post.account) == Some(Service::Postiz)
                 && post.first_files().len() == 1
         },
     },
@@ -265,7 +267,7 @@ impl<'a> Subject<'a> {
 
     /// What the account's service would drop or refuse.
     fn not_carried(&self) -> Vec<OptionViolation> {
-        let (Some(service), network) = (self.account.service(), self.account.network) else { return Vec::new() };
+        let (Some(service), network) = (Service::of(self.account), self.account.network) else { return Vec::new() };
         let options = service.dropped_options(network, &self.content.options).into_iter().map(|key| (key, Invalid));
         let has_files = self.content.outgoing().any(|part| !part.images.is_empty());
         let later: Vec<_> = self.content.outgoing().skip(1).collect();
@@ -282,14 +284,14 @@ impl<'a> Subject<'a> {
         ];
         let all = options.chain(others.into_iter().flatten());
         all.map(|(key, problem)| OptionViolation {
-            service: Some(service),
+            service: service.released(),
             ..OptionViolation::new(network, key, problem)
         })
         .collect()
     }
 
     fn is_through(&self, service: Service) -> bool {
-        self.account.service() == Some(service)
+        Service::of(self.account) == Some(service)
     }
 
     fn title_and_body(&self) -> (&str, &str) {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Links, Owners, Ownership, TOGETHER_MAX, Update, Updates, account_personas, prefer, sorted};
-use crate::document::Kind;
+use crate::document::Type;
 use crate::id::{AccountId, MediaId, PersonaId};
 use crate::mutation::Mutation;
 use crate::people::Persona;
@@ -48,7 +48,7 @@ impl Survey {
                     self.mentions.entry(contact.name).or_default().push(key);
                 }
             }
-            Record::Document(document) if document.kind == Kind::Contact.wire() => {
+            Record::Document(document) if document.kind == Type::Contact.wire() => {
                 self.contacts.insert(key, document.title());
             }
             _ => {}

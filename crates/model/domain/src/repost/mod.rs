@@ -17,6 +17,7 @@ use crate::network::Network;
 use crate::network::descriptor::TextKey;
 use crate::network::options::{OptionKind, OptionSpec, OptionValue, Options};
 use crate::post::{Content, Draft, Part, Post, Target, Visibility};
+use crate::publishing_service::Service;
 use crate::text::heading::heading;
 
 /// The mutation version that introduced reposts.
@@ -134,7 +135,7 @@ impl Account {
         let checks = [
             (!self.network.has_reposts(), Obstacle::NotSupported),
             (self.is_by_hand() && !self.sample, Obstacle::Manual),
-            (self.service().is_some(), Obstacle::Service),
+            (Service::of(self).is_some(), Obstacle::Service),
         ];
         checks.into_iter().find_map(|(applies, obstacle)| applies.then_some(obstacle))
     }

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use domain::job::{Claims, DAY_S, Lookup, Outcome, Remote, plus};
 use domain::network::Network;
 use domain::network::options::Options;
-use domain::service::{LaterParts, Service};
+use domain::publishing_service::{LaterParts, Service};
 use domain::text::rulebook::first_line;
 use jiff::Timestamp;
 

@@ -22,7 +22,7 @@ const LIST_MARGIN_S: i64 = 60 * 60;
 /// A request as it is stored and synced. It holds no key.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Frozen {
-    /// It must stay the first field: see [`domain::service::Service::is_request`].
+    /// It must stay the first field: see [`domain::publishing_service::Service::is_request`].
     pub service_body: Value,
     /// Of the first part.
     pub text: String,

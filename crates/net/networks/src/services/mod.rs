@@ -2,6 +2,7 @@
 //!
 //! A service implements [`Provider`], which holds only its own requests. Look-up, remote scheduling and error handling are shared.
 
+pub mod access;
 mod adapter;
 mod buffer;
 mod client;
@@ -13,31 +14,30 @@ mod unpublished;
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use domain::account::{Limits, Profile, SignIn};
+use domain::account::{Limits, Profile};
 use domain::job::Outcome;
 use domain::network::Network;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use egress::{Egress, Request};
 use jiff::Timestamp;
-use secrecy::{ExposeSecret as _, SecretString};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use self::client::Client;
 pub use self::unpublished::{Unpublished, UnpublishedPart};
-use crate::adapter::{Adapter, ImageFile, MediaHelp, PrepareInput, SignedIn};
-use crate::credential::{Credential, Secret};
+use crate::adapter::{ImageFile, MediaHelp, PrepareInput};
+use crate::credential::Secret;
 use crate::error::{CallError, PrepareError};
 use crate::platform::{self, Problem};
 use crate::reader::{Ask, Page};
 use crate::server::Server;
 
-const KEY_MAX: usize = 2_048;
-
 fn provider(service: Service) -> &'static dyn Provider {
     match service {
         Service::Buffer => &buffer::Buffer,
         Service::Postiz => &postiz::Postiz,
+        // the conformance tests reach every service
+        _ => unreachable!("{service:?} has no provider"),
     }
 }
 
@@ -210,50 +210,6 @@ pub struct Services {
 impl Services {
     pub fn new(egress: Egress) -> Self {
         Self { egress, accepted: Arc::default() }
-    }
-
-    pub fn adapter(&self, service: Service, network: Network) -> Arc<dyn Adapter> {
-        Arc::new(adapter::ServiceAdapter { shared: self.clone(), service, network })
-    }
-
-    /// The channels that a key can publish to, each with the sign-in that connects it.
-    ///
-    /// # Errors
-    /// [`CallError::SignInRefused`] for a wrong key.
-    #[boxed::boxed]
-    pub async fn channels(
-        &self,
-        service: Service,
-        server: Option<&Server>,
-        key: &SecretString,
-        now: Timestamp,
-    ) -> Result<Vec<(Channel, SignedIn)>, CallError> {
-        let key = key.expose_secret().trim();
-        if key.is_empty() || key.len() > KEY_MAX || !key.bytes().all(|byte| byte.is_ascii_graphic()) {
-            return Err(CallError::SignInRefused);
-        }
-        let login = Login {
-            service,
-            service_api: provider(service).server(server),
-            service_key: Secret::new(key),
-            channel: String::new(),
-            kind: String::new(),
-            scope: String::new(),
-        };
-        let api = Client::new(&self.egress, login, now);
-        let channels = provider(service).channels(&api).await?;
-        let connect = |channel: Channel| {
-            let Channel { id, kind, scope, .. } = channel.clone();
-            let signed_in = SignedIn {
-                server: api.login.service_api.clone(),
-                sign_in: SignIn::AppPassword,
-                profile: channel.profile(service),
-                ends_at: None,
-                credential: Credential::write(&Login { channel: id, kind, scope, ..api.login.clone() })?,
-            };
-            Ok((channel, signed_in))
-        };
-        channels.into_iter().map(connect).collect()
     }
 }
 

@@ -10,7 +10,7 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::follow::Frozen;
-use super::{Channel, Client, Login, Services};
+use super::{Channel, Client, Login, Services, access};
 use crate::adapter::SignedIn;
 use crate::credential::Credential;
 use crate::error::CallError;
@@ -73,7 +73,8 @@ impl Services {
         now: Timestamp,
     ) -> Result<Vec<(Channel, SignedIn)>, CallError> {
         let login: Login = credential.read()?;
-        self.channels(login.service, Some(&login.service_api), &login.service_key.expose().to_owned().into(), now).await
+        let key = login.service_key.expose().to_owned().into();
+        access::channels(self, login.service, Some(&login.service_api), &key, now).await
     }
 
     /// # Errors

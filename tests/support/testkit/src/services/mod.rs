@@ -7,7 +7,7 @@ mod postiz;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use domain::network::Network;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -186,6 +186,7 @@ impl ServiceServer {
         match self.service {
             Service::Buffer => buffer::error("BAD_USER_INPUT", text).body,
             Service::Postiz => postiz::error(400, text).body,
+            other => panic!("{other:?} has no mock"),
         }
     }
 
@@ -195,6 +196,7 @@ impl ServiceServer {
         match self.service {
             Service::Buffer => buffer::objections(&requests),
             Service::Postiz => postiz::objections(&requests),
+            other => panic!("{other:?} has no mock"),
         }
     }
 }
@@ -220,6 +222,7 @@ fn answer(service: Service, state: &mut State, request: &Request) -> Response {
     match service {
         Service::Buffer => buffer::answer(state, request),
         Service::Postiz => postiz::answer(state, request),
+        other => panic!("{other:?} has no mock"),
     }
 }
 

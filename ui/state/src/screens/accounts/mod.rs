@@ -1,6 +1,9 @@
 pub mod address;
-pub mod connect;
+pub mod carriers;
+pub mod connecting;
 pub mod limits;
 pub mod service;
 pub mod texts;
-pub mod ways;
+
+#[expect(deprecated, reason = "it was released")]
+pub use crate::compat::{connect, ways};

@@ -1,8 +1,10 @@
 pub mod day;
 pub mod empty;
 pub mod entry_form;
-pub mod month;
 pub mod moving;
 pub mod texts;
 pub mod timing;
 pub mod week;
+
+#[expect(deprecated, reason = "it was released")]
+pub use crate::compat::month;

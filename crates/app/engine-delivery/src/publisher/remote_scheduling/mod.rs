@@ -15,6 +15,7 @@ use domain::Mutation;
 use domain::account::Account;
 use domain::id::AccountId;
 use domain::job::{Job, RemoteChange, RemoteStep};
+use domain::publishing_service::Service;
 use engine_core::engine::Engine;
 use engine_core::sessions::NoSession;
 use networks::{CallError, Credential};
@@ -45,7 +46,7 @@ pub fn scheduler_of<'a>(engine: &Engine, account: &'a Account) -> Option<&'a str
 }
 
 fn scheduler_name(account: &Account) -> &str {
-    account.service().map_or(account.network.name(), |service| service.name())
+    Service::of(account).map_or(account.network.name(), |service| service.name())
 }
 
 /// Whether the team server, if there is one, knows edits and the steps of schedulers. On an older one they would hold up every later change.

@@ -17,6 +17,7 @@ use crate::account::Account;
 use crate::network::Network;
 use crate::network::options::{OptionValue, Options};
 use crate::network::plugin::Destination;
+use crate::publishing_service;
 use crate::service::Service;
 
 pub use count::first_line;
@@ -179,7 +180,9 @@ pub fn version() -> &'static str {
 
 /// X's limit, if `text` keeps it but a self-hosted Postiz that still counts links in full would refuse it.
 pub fn exceeded_on_older_postiz(account: &Account, text: &str) -> Option<u32> {
-    if account.network != Network::X || account.service() != Some(Service::Postiz) || account.host() == "api.postiz.com"
+    if account.network != Network::X
+        || publishing_service::Service::of(account) != Some(publishing_service::Service::Postiz)
+        || account.host() == "api.postiz.com"
     {
         return None;
     }
@@ -363,7 +366,7 @@ mod tests {
     fn a_services_row_is_for_one_of_its_networks_and_has_a_source() {
         assert!(BOOK.rows.iter().all(|row| row.service.is_none() && row.confidence.is_some()));
         for row in &BOOK.services {
-            assert!(row.service.is_some_and(|service| service.supports(row.network)), "{row:?}");
+            assert!(row.service.is_some_and(|service| service.successor().supports(row.network)), "{row:?}");
             assert!(row.limit > 0 && row.source.starts_with("https://") && row.date.as_str() <= version(), "{row:?}");
         }
     }

@@ -7,7 +7,7 @@ mod unpublished;
 use domain::job::Outcome;
 use domain::metrics::{Figures, Format, PostReading};
 use domain::network::Network;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use egress::Request;
 use jiff::Timestamp;
 use serde_json::{Value, json};

@@ -10,7 +10,7 @@ use std::cmp::Reverse;
 use domain::job::{Outcome, plus};
 use domain::metrics::{Figures, Format};
 use domain::network::Network;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use egress::{Multipart, Request};
 use jiff::Timestamp;
 use serde_json::{Value, json};

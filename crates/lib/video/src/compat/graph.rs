@@ -1,7 +1,5 @@
 //! The ffmpeg filter graph of an edit. Nothing that a user wrote goes into it.
 
-#![allow(deprecated, reason = "kept for programs that were built on 0.4.0")]
-
 use std::fmt::Write as _;
 
 use domain::clip::{Clip, Shape};

@@ -12,11 +12,11 @@ use domain::account::{Account, Limits, SignIn};
 use domain::id::AccountId;
 use domain::network::Network;
 use domain::network::descriptor::Address;
-use domain::service::Service;
+use domain::publishing_service::Service;
 use jiff::Timestamp;
 
 use super::address::{self, Fault};
-use super::ways::Carrier;
+use super::carriers::Carrier;
 
 /// How an account signs in: Bluesky knows both, Mastodon the browser only, and where nobody signs in a person posts by hand.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -113,9 +113,9 @@ pub struct Connect {
     /// How an existing account publishes now.
     pub current: Option<Carrier>,
     /// The server of the service that it publishes through. It must never get the network's own password.
-    service_server: String,
+    pub(crate) service_server: String,
     /// Answers to an attempt that was given up are not taken.
-    attempt: u32,
+    pub(crate) attempt: u32,
 }
 
 #[derive(Debug, Clone)]
@@ -222,7 +222,7 @@ impl Connect {
         connect.current = Some(current);
         connect.form.remote_id = (current == Carrier::Direct).then(|| account.profile.remote_id.clone());
         connect.step =
-            account.service().map_or_else(idle, |service| Step::Service { service, network: Some(account.network) });
+            Service::of(account).map_or_else(idle, |service| Step::Service { service, network: Some(account.network) });
         connect
     }
 

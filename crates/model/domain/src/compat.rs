@@ -1,0 +1,151 @@
+//! What only callers of earlier releases need.
+#![deprecated(note = "kept for callers of earlier releases")]
+
+use crate::account::Account;
+use crate::document::{Kind, Type, Verb};
+use crate::media::{MediaType, Size};
+use crate::network::Network;
+use crate::network::options::Options;
+use crate::owners::Ownership;
+use crate::publishing_service::Service as Successor;
+use crate::service::{LaterParts, Service, ServiceDescriptor};
+
+impl Account {
+    /// The service that publishes for this account, if 0.5.0 knew it.
+    pub fn service(&self) -> Option<Service> {
+        Successor::of(self)?.released()
+    }
+}
+
+impl Service {
+    pub const ALL: [Self; 2] = [Self::Buffer, Self::Postiz];
+
+    pub const fn descriptor(self) -> &'static ServiceDescriptor {
+        self.successor().descriptor()
+    }
+
+    pub fn networks(self) -> impl Iterator<Item = Network> {
+        self.successor().networks()
+    }
+
+    pub fn supports(self, network: Network) -> bool {
+        self.successor().supports(network)
+    }
+
+    pub fn stored_id(self, id: &str) -> String {
+        self.successor().stored_id(id)
+    }
+
+    pub fn own_id(self, stored: &str) -> Option<&str> {
+        self.successor().own_id(stored)
+    }
+
+    pub fn of_id(stored: &str) -> Option<Self> {
+        Successor::of_id(stored)?.released()
+    }
+
+    pub fn is_request(request: &str) -> bool {
+        Successor::is_request(request)
+    }
+
+    pub fn accepted(self) -> String {
+        self.successor().accepted()
+    }
+
+    pub fn of_accepted(detail: &str) -> Option<Self> {
+        Successor::of_accepted(detail)?.released()
+    }
+
+    pub fn is_comment_refusal(detail: &str) -> bool {
+        Successor::is_comment_refusal(detail)
+    }
+
+    pub fn carries_option(self, network: Network, key: &str, value: Option<&str>) -> bool {
+        self.successor().carries_option(network, key, value)
+    }
+
+    pub fn dropped_options(self, network: Network, options: &Options) -> Vec<&'static str> {
+        self.successor().dropped_options(network, options)
+    }
+
+    pub fn later_parts(self, network: Network) -> LaterParts {
+        self.successor().later_parts(network)
+    }
+
+    pub fn carries_files(self, network: Network) -> bool {
+        self.successor().carries_files(network)
+    }
+
+    pub fn accepts(self, kind: MediaType) -> bool {
+        self.successor().accepts(kind)
+    }
+}
+
+impl Kind {
+    /// `None` for a type that was added after version 0.4.0.
+    pub fn of(wire: &str) -> Option<Self> {
+        Type::of(wire)?.to_kind()
+    }
+
+    pub const fn wire(self) -> &'static str {
+        self.to_type().wire()
+    }
+
+    pub const fn log_name(self, verb: Verb) -> &'static str {
+        self.to_type().log_name(verb)
+    }
+
+    pub fn of_log_name(name: &str) -> Option<(Self, Verb)> {
+        Type::of_log_name(name).and_then(|(found, verb)| Some((found.to_kind()?, verb)))
+    }
+
+    pub const fn ownership(self) -> Ownership {
+        self.to_type().ownership()
+    }
+}
+
+#[cfg(apply)]
+impl Kind {
+    pub const fn version(self) -> u16 {
+        self.to_type().version()
+    }
+
+    pub const fn right(self) -> crate::team::Right {
+        self.to_type().right()
+    }
+
+    pub const fn feature(self) -> Option<crate::plan::Feature> {
+        self.to_type().feature()
+    }
+
+    pub const fn limit(self) -> Option<crate::plan::Limit> {
+        self.to_type().limit()
+    }
+}
+
+/// Where the deprecated `video::ass` puts subtitles, in thousandths of the picture.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Layout {
+    /// Of the width.
+    pub font_size: u32,
+    /// Of the width, on each side.
+    pub side: u32,
+    /// Of the height.
+    pub bottom: u32,
+    /// Latin letters in a line.
+    pub columns: usize,
+}
+
+impl Layout {
+    pub fn of(size: Size) -> Self {
+        match u64::from(size.width) * 100 / u64::from(size.height.max(1)) {
+            // full-screen players put buttons on the right, and the name and text over the lower part
+            ..70 => Self { font_size: 66, side: 130, bottom: 330, columns: 22 },
+            70..130 => Self { font_size: 58, side: 60, bottom: 130, columns: 28 },
+            wide => {
+                let font_size = u32::try_from(6_800 / wide).unwrap_or_default().max(10);
+                Self { font_size, side: 60, bottom: 130, columns: 42 }
+            }
+        }
+    }
+}

@@ -1,0 +1,62 @@
+//! Reaches one service: its channels, and the adapter that publishes to them.
+
+use std::sync::Arc;
+
+use domain::account::SignIn;
+use domain::network::Network;
+use domain::publishing_service::Service;
+use jiff::Timestamp;
+use secrecy::{ExposeSecret as _, SecretString};
+
+use super::adapter::ServiceAdapter;
+use super::{Channel, Client, Login, Services, provider};
+use crate::adapter::{Adapter, SignedIn};
+use crate::credential::{Credential, Secret};
+use crate::error::CallError;
+use crate::server::Server;
+
+const KEY_MAX: usize = 2_048;
+
+pub fn adapter(services: &Services, service: Service, network: Network) -> Arc<dyn Adapter> {
+    Arc::new(ServiceAdapter { shared: services.clone(), service, network })
+}
+
+/// The channels that a key can publish to, each with the sign-in that connects it.
+///
+/// # Errors
+/// [`CallError::SignInRefused`] for a wrong key.
+#[boxed::boxed]
+pub async fn channels(
+    services: &Services,
+    service: Service,
+    server: Option<&Server>,
+    key: &SecretString,
+    now: Timestamp,
+) -> Result<Vec<(Channel, SignedIn)>, CallError> {
+    let key = key.expose_secret().trim();
+    if key.is_empty() || key.len() > KEY_MAX || !key.bytes().all(|byte| byte.is_ascii_graphic()) {
+        return Err(CallError::SignInRefused);
+    }
+    let login = Login {
+        service,
+        service_api: provider(service).server(server),
+        service_key: Secret::new(key),
+        channel: String::new(),
+        kind: String::new(),
+        scope: String::new(),
+    };
+    let api = Client::new(&services.egress, login, now);
+    let channels = provider(service).channels(&api).await?;
+    let connect = |channel: Channel| {
+        let Channel { id, kind, scope, .. } = channel.clone();
+        let signed_in = SignedIn {
+            server: api.login.service_api.clone(),
+            sign_in: SignIn::AppPassword,
+            profile: channel.profile(service),
+            ends_at: None,
+            credential: Credential::write(&Login { channel: id, kind, scope, ..api.login.clone() })?,
+        };
+        Ok((channel, signed_in))
+    };
+    channels.into_iter().map(connect).collect()
+}

@@ -1,0 +1,6 @@
+//! What only callers of earlier releases need.
+#![deprecated(note = "kept for callers of earlier releases")]
+
+pub mod connect;
+pub mod month;
+pub mod ways;
