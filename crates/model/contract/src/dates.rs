@@ -1,19 +1,14 @@
 //! A persona's holidays, and the events of its iCalendar subscriptions and files.
 
 pub use domain::document::event_calendar::{EventChange, EventTime};
-use domain::entry::Entry;
 use domain::id::{DocumentId, PersonaId};
 use jiff::Timestamp;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-use crate::entry_origin::EntryOrigin;
+#[expect(deprecated, reason = "it was released")]
+pub use crate::compat::is_computed;
 use crate::notes::ImportNote;
-
-/// Whether a note in the calendar shows a holiday or an event of a persona's dates. Such a note is computed, and can't be edited.
-pub fn is_computed(entry: &Entry) -> bool {
-    EntryOrigin::of(entry) == EntryOrigin::Computed
-}
 
 /// A persona's holidays for the next year, and its calendars with their coming events.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
