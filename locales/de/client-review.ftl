@@ -78,3 +78,6 @@ lifted-by = Aufgehoben von { $name }.
 lift-reason = Grund (optional)
 guest-is-client = Der Gast { $name } antwortet als dieser Kunde
 guests-saved = Gespeichert, wer als dieser Kunde antwortet.
+copy-of = Der Kunde hat „{ $title }“ abgelehnt. Dieser Beitrag ähnelt ihm oder wurde davon kopiert.
+stop-again = Wieder stoppen
+stopped-again = Der Stopp für „{ $title }“ war aufgehoben. Diese Antwort stoppt den Beitrag wieder.

@@ -24,3 +24,4 @@ private =
 part-ignored = „{ $title }“ wurde ohne { $part } gelesen. Prüfen Sie Datum und Uhrzeit.
 not-an-event = „{ $title }“ ist eine Aufgabe oder Notiz und wurde ausgelassen. Machen Sie bei Bedarf einen Termin daraus.
 crowded = Dieser Kalender ist sehr voll. Termine nach { $day } wurden ausgelassen.
+ends-before-start = „{ $title }“ wurde ausgelassen, weil die Wiederholung vor ihrem Beginn endet.

@@ -94,3 +94,5 @@ unscheduled-count =
         [one] { $count } vom Kunden freigegebener Entwurf ist fällig. Planen Sie ihn im Wochenplan ein.
        *[other] { $count } vom Kunden freigegebene Entwürfe sind fällig. Planen Sie sie im Wochenplan ein.
     }
+answer-other-zone = „{ $title }“ wurde für „{ $slot }“ geschrieben und ist für { $to } in der Zeitzone { $zone } geplant.
+answer-poll-unused = Die Umfrage in „{ $title }“ ist auf { $networks } nicht möglich. Prüfen Sie, ob das Bild des Beitrags ihre Antworten zeigt: { $choices }

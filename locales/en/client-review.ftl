@@ -90,3 +90,8 @@ lift-reason = Reason (optional)
 # $name (String)
 guest-is-client = The guest { $name } answers as this client
 guests-saved = Saved who answers as this client.
+# $title (String)
+copy-of = The client rejected “{ $title }”. This post resembles it or was copied from it.
+stop-again = Stop it again
+# $title (String)
+stopped-again = The stop on “{ $title }” had been lifted. This answer stops it again.

@@ -38,3 +38,5 @@ part-ignored = “{ $title }” was read without { $part }. Check its dates.
 not-an-event = “{ $title }” is a to-do or a note, so it was left out. To use it, make it an event.
 # $day (String)
 crowded = This calendar is very full, so events after { $day } were left out.
+# $title (String)
+ends-before-start = “{ $title }” was left out, because its repetition ends before it starts.

@@ -128,3 +128,7 @@ unscheduled-count =
         [one] { $count } draft that the client approved is due. Schedule it in the week plan.
        *[other] { $count } drafts that the client approved are due. Schedule them in the week plan.
     }
+# $title (String), $slot (String), $to (String), $zone (String)
+answer-other-zone = “{ $title }” was written for “{ $slot }”, and is planned for { $to } in the time zone { $zone }.
+# $title (String), $networks (String), $choices (String)
+answer-poll-unused = The poll in “{ $title }” can’t be posted on { $networks }. Check whether the post’s picture shows its choices: { $choices }

@@ -78,3 +78,6 @@ lifted-by = Levantado por { $name }.
 lift-reason = Motivo (opcional)
 guest-is-client = { $name } (invitado) responde como este cliente
 guests-saved = Se guardó quién responde como este cliente.
+copy-of = El cliente rechazó «{ $title }». Esta publicación se le parece o es una copia.
+stop-again = Volver a bloquear
+stopped-again = Se había levantado el bloqueo de «{ $title }». Esta respuesta la vuelve a bloquear.

@@ -24,3 +24,4 @@ private =
 part-ignored = «{ $title }» se leyó sin { $part }. Revisa sus fechas.
 not-an-event = «{ $title }» es una tarea o una nota, así que se omitió. Para usarla, conviértela en un evento.
 crowded = Este calendario está muy lleno, así que se omitieron los eventos posteriores al { $day }.
+ends-before-start = Se omitió «{ $title }» porque su repetición termina antes de empezar.

@@ -94,3 +94,5 @@ unscheduled-count =
         [one] Llega la hora de { $count } borrador que el cliente aprobó. Prográmalo en el plan semanal.
        *[other] Llega la hora de { $count } borradores que el cliente aprobó. Prográmalos en el plan semanal.
     }
+answer-other-zone = «{ $title }» se escribió para «{ $slot }» y está planificada para el { $to } en la zona horaria { $zone }.
+answer-poll-unused = La encuesta de «{ $title }» no se puede publicar en { $networks }. Revisa si la imagen muestra sus opciones: { $choices }

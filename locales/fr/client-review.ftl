@@ -78,3 +78,6 @@ lifted-by = Levé par { $name }.
 lift-reason = Motif (facultatif)
 guest-is-client = { $name } (invité) répond au nom de ce client
 guests-saved = Les personnes qui répondent pour ce client sont enregistrées.
+copy-of = Le client a refusé « { $title } ». Cette publication lui ressemble ou en est une copie.
+stop-again = Bloquer à nouveau
+stopped-again = Le blocage de « { $title } » avait été levé. Cette réponse la bloque à nouveau.

@@ -24,3 +24,4 @@ private =
 part-ignored = « { $title } » a été lu sans { $part }. Vérifiez ses dates.
 not-an-event = « { $title } » est une tâche ou une note, et n’a pas été importée. Pour l’utiliser, faites-en un événement.
 crowded = Ce calendrier est très chargé. Les événements après le { $day } n’ont pas été importés.
+ends-before-start = « { $title } » a été ignoré, car sa répétition se termine avant de commencer.

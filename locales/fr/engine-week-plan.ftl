@@ -94,3 +94,5 @@ unscheduled-count =
         [one] { $count } brouillon approuvé par le client arrive à échéance. Programmez-le dans le plan de la semaine.
        *[other] { $count } brouillons approuvés par le client arrivent à échéance. Programmez-les dans le plan de la semaine.
     }
+answer-other-zone = « { $title } » a été écrit pour « { $slot } » et est prévu pour le { $to } dans le fuseau horaire { $zone }.
+answer-poll-unused = Le sondage de « { $title } » ne peut pas être publié sur { $networks }. Vérifiez que l’image montre ses choix : { $choices }

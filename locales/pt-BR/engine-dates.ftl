@@ -24,3 +24,4 @@ private =
 part-ignored = “{ $title }” foi lido sem { $part }. Confira as datas.
 not-an-event = “{ $title }” é uma tarefa ou nota e ficou de fora. Para usá-la, transforme-a em evento.
 crowded = Este calendário está muito cheio, então os eventos após { $day } ficaram de fora.
+ends-before-start = “{ $title }” ficou de fora porque a repetição termina antes de começar.

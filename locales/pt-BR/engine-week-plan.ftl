@@ -94,3 +94,5 @@ unscheduled-count =
         [one] Chegou a hora de { $count } rascunho que o cliente aprovou. Agende-o no plano da semana.
        *[other] Chegou a hora de { $count } rascunhos que o cliente aprovou. Agende-os no plano da semana.
     }
+answer-other-zone = “{ $title }” foi escrito para “{ $slot }” e está planejado para { $to } no fuso horário { $zone }.
+answer-poll-unused = A enquete de “{ $title }” não pode ser publicada em { $networks }. Confira se a imagem mostra as opções: { $choices }

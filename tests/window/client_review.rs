@@ -110,4 +110,16 @@ fn only_the_posts_that_the_client_approved_reach_bluesky() {
     });
     assert_eq!((bakery.posts().len(), bakery.posts_with("Rye is back").len()), (1, 1));
     assert_eq!([&refused, &edited].map(|post| stored(post)["status"].take()), ["scheduled"; 2]);
+
+    window.show("#/calendar", ".calendar");
+    window.press(&["1"]);
+    window.find("//a[contains(@class, 'ev-small')][contains(., 'Our rolls')]").click();
+    window.find("//*[contains(@class, 'with-panel')]");
+    let width = window.script("return document.querySelector('.client-icon.changes_requested').offsetWidth", &[]);
+    assert_ne!(width, 0, "the rejection shows beside the panel");
+    window.show(&format!("#/compose/{}", refused.as_str().unwrap()), ".client-lift");
+    window.button("Lift the stop").click();
+    window.field("Reason (optional)").write("They phoned");
+    input.press("Return");
+    window.see("Stop lifted");
 }

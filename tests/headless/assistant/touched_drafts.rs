@@ -165,3 +165,44 @@ fn pasted_posts_outlast_a_colleagues_offline_paste_and_discard() {
     texts.sort_by_key(Value::to_string);
     assert_eq!(texts, [ANSWER, RYE, VOUCHERS, TERRACE]);
 }
+
+#[test]
+fn a_draft_that_was_unscheduled_restored_or_commented_on_outlasts_a_paste() {
+    let scene = Scene::bare();
+    let persona = set_up(&scene.laptop, &["linkedin"]);
+    plan(&scene.laptop);
+    let week = drafts(&scene.laptop);
+    schedule(&scene.laptop, &week[..1]);
+    for (command, draft) in [("unschedule_post", &week[0]), ("delete_post", &week[1]), ("restore_post", &week[1])] {
+        scene.ask(command, json!({ "post": draft["post"] }));
+    }
+    scene.ask("add_comment", json!({ "post": week[2]["post"], "text": "Love it" }));
+    let posts = [post(&week[0], "Rye", RYE), post(&week[1], "Terrace", TERRACE), post(&week[2], "Gifts", VOUCHERS)];
+    paste(&scene.laptop, &posts);
+    let after = drafts(&scene.laptop);
+    assert_eq!(after.len(), 6);
+    for (before, after) in week.iter().zip(&after) {
+        assert_eq!(json!([after["text"], after["kept"]]), json!([before["text"], false]));
+    }
+    let text = "We mill our own flour from local grain. The stones turn slowly, so the flour stays cool.";
+    scene.ask("save_fact", json!({ "persona": persona, "title": "Our mill", "text": text }));
+    scene.ask("replace_planned_draft", json!({ "post": week[2]["post"], "with": "topic" }));
+}
+
+#[test]
+fn a_slot_in_another_zone_and_a_poll_that_does_not_fit_are_named() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["mastodon"]);
+    plan(&scene.laptop);
+    let week = drafts(&scene.laptop);
+    let mut odd = post(&week[0], "Rye", RYE);
+    odd["slot"] = json!(format!("{}-09:30", odd["slot"].as_str().unwrap()));
+    odd["poll"] = json!(["Rye", "Spelt", "Wheat", "Oat", "Barley", "Corn"]);
+    let mut usual = post(&week[1], "Terrace", TERRACE);
+    usual["poll"] = json!(["Sun", "Shade"]);
+    let notes = paste(&scene.laptop, &[odd, usual]);
+    for said in ["-09:30”, and is planned for", "The poll in “Rye” can’t be posted on Mastodon", "Corn"] {
+        assert!(notes.contains(said), "{said}: {notes}");
+    }
+    assert!(!notes.contains("Terrace"), "{notes}");
+}

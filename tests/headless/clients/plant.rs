@@ -262,6 +262,7 @@ impl Gym {
         let planned = owner.laptop.ask("list_planned_drafts", json!({ "persona": gym }))["drafts"].take();
         let pictured = planned.as_array().unwrap().iter().find(|draft| !draft["image"].is_null()).unwrap();
         self.run(owner, "change_photo", json!({ "post": pictured["post"], "photo": logo }));
+        self.run(owner, "add_comment", json!({ "post": pictured["post"], "text": "Good" }));
     }
 
     /// One rule makes an idea of a feed's item, and one a draft.

@@ -207,3 +207,16 @@ fn another_zone_moves_no_event() {
     assert_eq!(titled(&head, "Jazz night").times[0].start.unwrap().hour(), 20);
     assert_eq!(updated(&head, reading, &BTreeSet::new(), TODAY, NOW), head);
 }
+
+#[test]
+fn a_repetition_that_ends_before_it_starts_is_named_unless_it_is_private_or_long_past() {
+    let rule = "RRULE:FREQ=WEEKLY;UNTIL=20200101";
+    let events = [
+        format!("{}|{rule}", event("a", "Jazz", 14)),
+        format!("{}|{rule}|CLASS:PRIVATE", event("b", "Doctor", 14)),
+        format!("UID:c|SUMMARY:Quiz|DTSTART:20200102T190000|{rule}"),
+    ];
+    let reading = read_in("UTC", &events);
+    assert!(reading.events.is_empty());
+    assert_eq!(Vec::from_iter(reading.empty_series_titles), ["Jazz"]);
+}

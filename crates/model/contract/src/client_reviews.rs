@@ -141,6 +141,8 @@ pub struct RecordedReview {
     pub unconfirmed: Vec<SentReview>,
     /// Posts that were approved now, but that a request for changes still stops.
     pub still_rejected: Vec<ClientPost>,
+    /// Posts whose stop had been lifted, and that a request for changes now stops again.
+    pub stopped_again: Vec<ClientPost>,
     /// The first of `undo_steps`. `None` if nothing was new.
     pub undo: Option<u64>,
     /// One for each review that changed. To take all back, pass each to `undo`, in this order.
@@ -155,6 +157,7 @@ impl From<SentReview> for RecordedReview {
             other_words: Vec::new(),
             unconfirmed: Vec::new(),
             still_rejected: Vec::new(),
+            stopped_again: Vec::new(),
             undo: None,
             undo_steps: Vec::new(),
         }
@@ -229,11 +232,20 @@ pub struct ClientStanding {
     pub lifted_by: Option<String>,
     /// May be empty.
     pub lift_reason: String,
+    /// The rejected post's title, if this one is stopped only as its copy. May be empty.
+    pub copy_of: Option<String>,
 }
 
 impl From<ClientPost> for ClientStanding {
     fn from(summary: ClientPost) -> Self {
-        Self { summary, too_late: false, client_deleted: false, lifted_by: None, lift_reason: String::new() }
+        Self {
+            summary,
+            too_late: false,
+            client_deleted: false,
+            lifted_by: None,
+            lift_reason: String::new(),
+            copy_of: None,
+        }
     }
 }
 

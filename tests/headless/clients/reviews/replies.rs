@@ -177,3 +177,39 @@ fn a_planned_draft_is_shown_in_the_zone_that_it_is_planned_in() {
     let sent = ask(&app, "export_review", json!({ "persona": cafe.persona, "posts": [post], "language": "german" }));
     assert!(page(&sent).contains("10:00 JST"));
 }
+
+#[test]
+fn a_no_that_is_repeated_after_a_lift_stops_the_post_again() {
+    let (_folder, _ground, _clock, app) = ada::start();
+    let cafe = Client::new(&app, "Harbour");
+    let [_, post] = cafe.posts();
+    let sent = cafe.export();
+    let no = reply(&sent, 100, "yn", "It has nuts");
+    ask(&app, "import_review", json!({ "reply": no }));
+    let pasted = json!({ "reply": format!("I said NO to 2.\n{no}") });
+    let ticked = json!({ "review": sent["review"], "changes_requested": [2] });
+    for again in [pasted, ticked] {
+        ask(&app, "lift_client_stop", json!({ "post": post }));
+        let done = ask(&app, "import_review", again.clone());
+        assert_eq!(done["stopped_again"][0]["post"], post);
+        ask(&app, "undo", json!({ "undo": done["undo"] }));
+        assert_eq!(cafe.state(&post), "lifted");
+        ask(&app, "import_review", again.clone());
+        assert_eq!(cafe.state(&post), "changes_requested");
+        assert!(ask(&app, "import_review", again)["undo"].is_null(), "it is stopped already");
+    }
+}
+
+#[test]
+fn a_stopped_copy_names_the_rejected_post() {
+    let (_folder, _ground, _clock, app) = ada::start();
+    let cafe = Client::new(&app, "Harbour");
+    let [post] = cafe.posts();
+    cafe.tick(&cafe.export(), "changes_requested", &[1]);
+    let copied = ask(&app, "duplicate_posts", json!({ "posts": [post] }));
+    let copy = copied["changed"][0].as_str().unwrap();
+    ask(&app, "edit_draft", json!({ "post": copy, "read": 1, "draft": cafe.draft("Spelt") }));
+    let listed = ask(&app, "list_client_posts", json!({}));
+    assert_eq!(listed[copy]["copy_of"], listed[&post]["title"].as_str().unwrap());
+    assert!(listed[&post]["copy_of"].is_null());
+}

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use contract::client_reviews::{
-    ListClientReviews, ListClientStandings, RecordReview, RecordedReview, SentPost, SentReview,
+    ClientStanding, ListClientReviews, ListClientStandings, RecordReview, RecordedReview, SentPost, SentReview,
 };
+use domain::document::client_decisions::ClientState;
 use domain::id::DocumentId;
 use domain::post::PostStatus;
 use yew::prelude::*;
@@ -14,7 +15,7 @@ use super::stop::{comment, is_rejected};
 use super::title;
 use crate::backend::{use_action, use_query};
 use crate::components::{
-    Button, Dialog, Empty, Field, Icon, Look, Segmented, Select, Skeleton, TextArea, thumbnail_of, view,
+    Button, Dialog, Empty, Field, Glyph, Icon, Look, Segmented, Select, Skeleton, TextArea, thumbnail_of, view,
 };
 use crate::frame::context::use_frame;
 use crate::i18n::Texts;
@@ -130,8 +131,6 @@ pub fn AnswerDialog(props: &Props) -> Html {
     let by_number = |review: &SentReview| {
         let posts =
             || review.posts.iter().map(|post| held.iter().find(|one| one.number == post.number).unwrap_or(post));
-        let is_stopped =
-            |post: &SentPost| open.get(&post.post).is_some_and(|one| is_rejected(one) && one.summary.stopped);
         let mut rest = (*ticks).clone();
         rest.extend(posts().filter(|post| answer(post, &ticks).is_none()).map(|post| (post.number, Some(true))));
         let disabled = rest == *ticks;
@@ -143,7 +142,7 @@ pub fn AnswerDialog(props: &Props) -> Html {
                         <Button id="client-all" icon={Icon::Check} {disabled} onclick={ticks.setter().to_callback().reform(move |_: MouseEvent| rest.clone())}>{ t.approve_rest() }</Button>
                     </div>
                 </Field>
-                <div class="client-posts">{ for posts().map(|post| row(post, about(post), is_stopped(post), &ticks, texts)) }</div>
+                <div class="client-posts">{ for posts().map(|post| row(post, about(post), open.get(&post.post), &ticks, texts)) }</div>
             </>
         }
     };
@@ -154,6 +153,7 @@ pub fn AnswerDialog(props: &Props) -> Html {
                     <TextArea id="client-reply" rows={2} placeholder={t.paste_hint()} wrong={error.is_some()} value={(*reply).clone()} {oninput} />
                 </Field>
                 { pasted.words(texts) }
+                { pasted.renewed_stops(&open, texts) }
                 { pasted.rejections(&open, texts) }
                 { pasted.other_reviews(review.map(|review| review.id), name, &choose, texts) }
                 { view(&reviews, html! { <Skeleton /> }, |_| review.map_or_else(|| html! { <Empty icon={Icon::Thumb} title={t.none_sent()} /> }, by_number)) }
@@ -187,9 +187,19 @@ fn answer(post: &SentPost, ticks: &Ticks) -> Option<bool> {
     ticks.get(&post.number).copied().unwrap_or(post.approved)
 }
 
-fn row(post: &SentPost, about: Html, is_stopped: bool, ticks: &UseStateHandle<Ticks>, texts: &'static Texts) -> Html {
+fn row(
+    post: &SentPost,
+    about: Html,
+    standing: Option<&ClientStanding>,
+    ticks: &UseStateHandle<Ticks>,
+    texts: &'static Texts,
+) -> Html {
     let t = texts.client_review;
     let number = post.number;
+    let is_stopped = standing.is_some_and(|one| is_rejected(one) && one.summary.stopped);
+    let is_lifted =
+        post.approved == Some(false) && standing.is_some_and(|one| one.summary.state == ClientState::Lifted);
+    let is_ticked_again = ticks.get(&number) == Some(&Some(false));
     let ticks = ticks.clone();
     let options: Vec<(AttrValue, AttrValue)> =
         [("true", t.approved()), ("false", t.changes()), ("open", t.unanswered())]
@@ -201,6 +211,7 @@ fn row(post: &SentPost, about: Html, is_stopped: bool, ticks: &UseStateHandle<Ti
         changed.insert(number, key.parse().ok());
         ticks.set(changed);
     });
+    let stop_again = onchange.reform(|_: MouseEvent| AttrValue::from("false"));
     let warning = match (post.status, post.approved) {
         (PostStatus::Published, Some(false)) => Some(t.already_out()),
         (PostStatus::Published, _) => None,
@@ -218,6 +229,15 @@ fn row(post: &SentPost, about: Html, is_stopped: bool, ticks: &UseStateHandle<Ti
                 <Segmented label={format!("{number}. {}", post.title)} {options} value={value.clone()} {onchange} />
             </div>
             { comment(&post.comment) }
+            if is_lifted {
+                <div class="row">
+                    <span class="grow sm client-warning">{ t.lifted() }</span>
+                    <button type="button" class="btn" aria-pressed={is_ticked_again.to_string()} onclick={stop_again}>
+                        if is_ticked_again { <Glyph icon={Icon::Check} /> }
+                        { t.stop_again() }
+                    </button>
+                </div>
+            }
             if let Some(warning) = warning { <p class="sm client-warning">{ warning }</p> }
         </div>
     }

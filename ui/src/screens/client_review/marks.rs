@@ -8,7 +8,7 @@ use domain::document::client_decisions::ClientState;
 use domain::id::{PersonaId, PostId};
 use yew::prelude::*;
 
-use super::stop::{Lift, comment, consequence, is_rejected};
+use super::stop::{Lift, consequence, explanation, is_rejected};
 use super::{Task, use_dialogs};
 use crate::backend::{use_query, use_query_if};
 use crate::components::{Button, Glyph, Icon};
@@ -73,8 +73,8 @@ impl ClientMarks {
 
     /// The state, with the client's comment.
     pub fn answer(&self, post: PostId) -> Html {
-        let Some(one) = self.posts.get(&post).map(|one| &one.summary) else { return Html::default() };
-        html! { <div class="client-answer">{ badge(one.state, self.texts) }{ comment(&one.comment) }</div> }
+        let Some(one) = self.posts.get(&post) else { return Html::default() };
+        html! { <div class="client-answer">{ badge(one.summary.state, self.texts) }{ explanation(one, self.texts) }</div> }
     }
 
     pub fn icon(&self, post: PostId) -> Html {
@@ -110,7 +110,7 @@ pub fn ClientNote(props: &NoteProps) -> Html {
         html! {
             <div class="card client-note">
                 <div>{ badge(one.state, texts) }</div>
-                { comment(&one.comment) }
+                { explanation(&standing, texts) }
                 if let Some(name) = one.reported_by.as_ref().filter(|name| !name.is_empty() && one.state != ClientState::Edited) {
                     <p class="sm muted">{ t.reported_by(name) }</p>
                 }

@@ -5,7 +5,7 @@ use domain::id::{DocumentId, PostId};
 use yew::prelude::*;
 
 use super::marks::Standings;
-use super::stop::{Lift, comment, is_rejected};
+use super::stop::{Lift, explanation, is_rejected};
 use crate::components::{Button, Look, Notice, NoticeTone};
 use crate::i18n::Texts;
 
@@ -17,6 +17,7 @@ pub struct Pasted {
     pub reviews: Vec<SentReview>,
     unconfirmed: Vec<SentReview>,
     still_rejected: Vec<PostId>,
+    stopped_again: Vec<PostId>,
 }
 
 impl Pasted {
@@ -27,6 +28,7 @@ impl Pasted {
             reviews: done.other_reviews.iter().chain([&done.review]).cloned().collect(),
             unconfirmed: done.unconfirmed.clone(),
             still_rejected: done.still_rejected.iter().map(|one| one.post).collect(),
+            stopped_again: done.stopped_again.iter().map(|one| one.post).collect(),
         }
     }
 
@@ -91,13 +93,19 @@ impl Pasted {
         }
     }
 
+    pub fn renewed_stops(&self, standings: &Standings, texts: &'static Texts) -> Html {
+        let stopped = self.stopped_again.iter().filter_map(|post| standings.get(post)).filter(|one| is_rejected(one));
+        let notes = stopped.map(|one| texts.client_review.stopped_again(&super::title(&one.summary.title, texts)));
+        notes.map(|note| html! { <Notice tone={NoticeTone::Warn}><p>{ note }</p></Notice> }).collect()
+    }
+
     pub fn rejections(&self, standings: &Standings, texts: &'static Texts) -> Html {
         let rejected = self.still_rejected.iter().filter_map(|post| standings.get(post)).filter(|one| is_rejected(one));
         let rows = rejected.map(|one| {
             html! {
                 <div class="client-stop" key={one.summary.post.to_string()}>
                     <b><bdi>{ super::title(&one.summary.title, texts) }</bdi></b>
-                    { comment(&one.summary.comment) }
+                    { explanation(one, texts) }
                     <Lift post={one.summary.post} />
                 </div>
             }

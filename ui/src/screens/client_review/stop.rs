@@ -22,6 +22,16 @@ pub(super) fn comment(text: &str) -> Html {
     html! { if !text.is_empty() { <p class="client-comment" dir="auto">{ text }</p> } }
 }
 
+/// The client's comment. If it is about another post, this says so first.
+pub(super) fn explanation(one: &ClientStanding, texts: &'static Texts) -> Html {
+    html! {
+        <>
+            if let Some(title) = &one.copy_of { <p class="sm">{ texts.client_review.copy_of(&super::title(title, texts)) }</p> }
+            { comment(&one.summary.comment) }
+        </>
+    }
+}
+
 /// What the client's answer means for the post.
 pub(super) fn consequence(one: &ClientStanding, texts: &'static Texts) -> Html {
     let t = texts.client_review;
@@ -48,7 +58,7 @@ pub fn ClientStop(props: &Props) -> Html {
     html! {
         <div class="client-stop">
             <div>{ super::marks::badge(one.summary.state, texts) }</div>
-            { comment(&one.summary.comment) }
+            { explanation(one, texts) }
             if one.too_late { <p class="sm client-warning">{ texts.client_review.came_too_late() }</p> }
             <Lift post={props.post} />
         </div>
@@ -74,15 +84,15 @@ pub(super) fn Lift(props: &Props) -> Html {
     });
     let ask = |asks: bool| is_asking.setter().to_callback().reform(move |_: MouseEvent| Some(asks));
     let command = LiftClientStop { post: props.post, reason: (*reason).clone() };
-    let lift = Callback::from(move |_: MouseEvent| toaster.run(command.clone(), t.lifted()));
+    let lift = Callback::from(move |()| toaster.run(command.clone(), t.lifted()));
     html! {
         if may && *is_asking == Some(true) {
             <div class="client-stop client-lifting">
                 <Field id={field_id.clone()} label={t.lift_reason()} hint={t.lift_hint()}>
-                    <TextInput id={field_id.clone()} value={(*reason).clone()} oninput={reason.setter().to_callback()} />
+                    <TextInput id={field_id.clone()} value={(*reason).clone()} oninput={reason.setter().to_callback()} onenter={lift.clone()} />
                 </Field>
                 <div class="row wrap">
-                    <Button class="client-lift-yes" look={Look::Danger} onclick={lift}>{ t.lift() }</Button>
+                    <Button class="client-lift-yes" look={Look::Danger} onclick={lift.reform(|_: MouseEvent| ())}>{ t.lift() }</Button>
                     <Button look={Look::Quiet} onclick={ask(false)}>{ texts.frame.cancel() }</Button>
                 </div>
             </div>

@@ -7,7 +7,7 @@ use domain::id::PersonaId;
 use domain::job::{DAY_S, plus};
 use yew::prelude::*;
 
-use super::stop::{Lift, comment, consequence, is_rejected};
+use super::stop::{Lift, consequence, explanation, is_rejected};
 use super::{Task, use_dialogs};
 use crate::backend::use_query;
 use crate::components::{Button, Section, To};
@@ -75,7 +75,7 @@ fn row(one: &ClientStanding, texts: &'static Texts) -> Html {
                 { super::marks::badge(one.summary.state, texts) }
                 <To route={Route::Post { post }} class="attn-title"><bdi>{ super::title(&one.summary.title, texts) }</bdi></To>
             </div>
-            { comment(&one.summary.comment) }
+            { explanation(one, texts) }
             { consequence(one, texts) }
             if is_rejected(one) { <Lift {post} /> }
         </div>

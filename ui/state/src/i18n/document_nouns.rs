@@ -29,7 +29,7 @@ impl super::DocumentNounsTexts {
             Type::IdeaPhoto => self.idea_photo(),
             Type::IdeaDay => self.idea_day(),
             Type::PhotoGroup => self.root().photos.group(),
-            Type::PlannedDraft | Type::ChosenPicture => self.planned_draft(),
+            Type::PlannedDraft | Type::ChosenPicture | Type::ReservedDraft => self.planned_draft(),
             Type::PlanMemory | Type::NameSuggestion => self.plan_memory(),
             Type::ModelPolicy => self.model_policy(),
             Type::AllowedPlugin => self.root().catalogue.plugin(),

@@ -9,7 +9,7 @@ use domain::document::Typed;
 use domain::document::client_review::{Answer, ClientReview};
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use super::pasted::{self, Message};
 use super::{lists, refusal, standings};
@@ -20,6 +20,8 @@ struct Change {
     review: ClientReview,
     /// The numbers that were approved in this call, whether that counts or not.
     approved: BTreeSet<u32>,
+    /// The numbers that were rejected in this call after their stop had been lifted.
+    rejected_again: BTreeSet<u32>,
     unconfirmed: Vec<Answer>,
 }
 
@@ -31,10 +33,11 @@ async fn import_review(call: &Call, command: RecordReview) -> Result<RecordedRev
     for (stored, answers) in reviews {
         let approved = answers.iter().filter(|answer| answer.approved).map(|answer| answer.number).collect();
         let settled = settled(engine, &stored, &approved).await?;
+        let rejected_again = standings::lifted(engine, &stored, &rejected_numbers(&answers, &command)).await?;
         let mut review = stored.text.clone();
         pasted::add_answers(&mut review, &answers, settled);
         other_words.extend(pasted::unrecorded_comments(&review, &answers));
-        changes.push(Change { stored, review, approved, unconfirmed: Vec::new() });
+        changes.push(Change { stored, review, approved, rejected_again, unconfirmed: Vec::new() });
     }
     let mut undo_steps = Vec::new();
     for change in &mut changes {
@@ -42,6 +45,7 @@ async fn import_review(call: &Call, command: RecordReview) -> Result<RecordedRev
             change.hold_approvals();
         }
         change.tick(&command, &other_words.join("\n"), engine.now())?;
+        change.renew_rejections(engine.now());
         undo_steps.extend(change.save(engine).await?);
     }
     engine.wake.notify_one();
@@ -51,6 +55,21 @@ async fn import_review(call: &Call, command: RecordReview) -> Result<RecordedRev
     recorded.undo = undo_steps.first().copied();
     recorded.undo_steps = undo_steps;
     Ok(recorded)
+}
+
+/// The numbers whose last answer in this call is a request for changes.
+fn rejected_numbers(pasted: &[Answer], command: &RecordReview) -> BTreeSet<u32> {
+    let mut numbers = BTreeSet::new();
+    for answer in pasted {
+        if answer.approved {
+            numbers.remove(&answer.number);
+        } else {
+            numbers.insert(answer.number);
+        }
+    }
+    numbers.retain(|number| !command.approved.contains(number) && !command.unanswered.contains(number));
+    numbers.extend(&command.changes_requested);
+    numbers
 }
 
 /// Those of the numbers whose recorded request for changes no longer stops the post.
@@ -126,6 +145,13 @@ impl Change {
         Ok(())
     }
 
+    /// A lift names its rejection by the answer's time, so a repeated answer needs a later one.
+    fn renew_rejections(&mut self, now: Timestamp) {
+        for answer in self.review.answers.iter_mut().filter(|answer| self.rejected_again.contains(&answer.number)) {
+            answer.at = answer.at.checked_add(SignedDuration::from_nanos(1)).map_or(now, |later| later.max(now));
+        }
+    }
+
     /// Returns the undo.
     async fn save(&mut self, engine: &Engine) -> Result<Option<u64>, ApiError> {
         self.review.answers.sort_by_key(|answer| answer.number);
@@ -155,15 +181,18 @@ async fn result(engine: &Engine, changes: &[Change]) -> Result<RecordedReview, A
     let mut reviews = Vec::new();
     let mut unconfirmed = Vec::new();
     let mut still_rejected = Vec::new();
+    let mut stopped_again = Vec::new();
     for change in changes {
         let sent = lists::sent(engine, std::slice::from_ref(&change.stored)).await?.pop().ok_or(Reject::NotFound)?;
         unconfirmed.extend(change.only_unconfirmed(sent.clone()));
         reviews.push(sent);
         still_rejected.extend(standings::rejected(engine, &change.stored, &change.approved).await?.into_values());
+        stopped_again.extend(standings::rejected(engine, &change.stored, &change.rejected_again).await?.into_values());
     }
     let mut recorded = RecordedReview::from(reviews.pop().ok_or(Reject::NotFound)?);
     recorded.other_reviews = reviews;
     recorded.unconfirmed = unconfirmed;
     recorded.still_rejected = still_rejected;
+    recorded.stopped_again = stopped_again;
     Ok(recorded)
 }

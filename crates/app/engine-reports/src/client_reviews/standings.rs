@@ -6,8 +6,9 @@ use contract::ApiError;
 use contract::client_reviews::{ClientPost, ClientStanding, ListClientStandings};
 use domain::document::Typed;
 use domain::document::client_decisions::{ClientState, Entry};
+use domain::document::client_lifts::ClientLifts;
 use domain::document::client_policy::ClientPolicy;
-use domain::document::client_rejections::Source;
+use domain::document::client_rejections::{Rejection, Source};
 use domain::document::client_review::{ClientReview, ShownPost};
 use domain::id::PostId;
 use domain::post::{Post, PostStatus};
@@ -67,14 +68,14 @@ pub(super) async fn client_post(
     })
 }
 
-/// Those of the review's posts with these numbers that a request for changes stops.
-pub(super) async fn rejected(
+/// The review's posts with these numbers, and where they stand with its client.
+async fn numbered(
     engine: &Engine,
     review: &Typed<ClientReview>,
     numbers: &BTreeSet<u32>,
-) -> Result<BTreeMap<u32, ClientPost>, ApiError> {
+) -> Result<Vec<(u32, Post, Standing)>, ApiError> {
     if numbers.is_empty() {
-        return Ok(BTreeMap::new());
+        return Ok(Vec::new());
     }
     let client = review.text.persona.ok_or(domain::Reject::NotFound)?;
     let wanted: Vec<(u32, &ShownPost)> =
@@ -83,15 +84,57 @@ pub(super) async fn rejected(
     let posts = engine.store.posts(&ids).await.map_err(storage)?;
     let accounts = engine.accounts().await?;
     let clients = Clients::load(engine, &accounts, posts.values().collect()).await?;
-    let mut rejected = BTreeMap::new();
+    let mut found = Vec::new();
     for (number, shown) in wanted {
-        let Some(post) = posts.get(&shown.post) else { continue };
-        let standing = clients.standing(post, client);
+        found.extend(posts.get(&shown.post).map(|post| (number, post.clone(), clients.standing(post, client))));
+    }
+    Ok(found)
+}
+
+/// Those of the review's posts with these numbers that a request for changes stops.
+pub(super) async fn rejected(
+    engine: &Engine,
+    review: &Typed<ClientReview>,
+    numbers: &BTreeSet<u32>,
+) -> Result<BTreeMap<u32, ClientPost>, ApiError> {
+    let mut rejected = BTreeMap::new();
+    for (number, post, standing) in numbered(engine, review, numbers).await? {
         if !standing.rejections.is_empty() {
-            rejected.insert(number, client_post(engine, std::slice::from_ref(review), post, &standing).await?);
+            rejected.insert(number, client_post(engine, std::slice::from_ref(review), &post, &standing).await?);
         }
     }
     Ok(rejected)
+}
+
+/// Those of the numbers whose stop was lifted, and that their answer in this review doesn't stop.
+pub(super) async fn lifted(
+    engine: &Engine,
+    review: &Typed<ClientReview>,
+    numbers: &BTreeSet<u32>,
+) -> Result<BTreeSet<u32>, ApiError> {
+    let mut lifted = BTreeSet::new();
+    for (number, post, standing) in numbered(engine, review, numbers).await? {
+        let Some(latest) = &standing.lift else { continue };
+        // recording a removed answer again brings its rejection back, unless that was also lifted
+        let stored = engine.document::<ClientLifts>(ClientLifts::id_of(standing.client)).await?;
+        let own = stored.iter().flat_map(|stored| &stored.text.lifts).filter(|lift| lift.of.post == post.id);
+        let is_lifted = own.chain([latest]).any(|lift| !lift.answer_removed);
+        let source = Source::Review { review: review.id, number };
+        if is_lifted && standing.rejections.iter().all(|rejection| rejection.source != source) {
+            lifted.insert(number);
+        }
+    }
+    Ok(lifted)
+}
+
+/// `None` unless the post is stopped only because the client rejected another one.
+async fn title_of_original(engine: &Engine, post: &Post, standing: &Standing) -> Result<Option<String>, ApiError> {
+    let rejected: Vec<PostId> = standing.rejections.iter().map(Rejection::rejected_post).collect();
+    let Some(original) = rejected.last().filter(|_| !rejected.contains(&post.id)) else { return Ok(None) };
+    let mut posts = engine.store.posts(&[*original]).await.map_err(storage)?;
+    // it may have gone to another persona since
+    posts.retain(|_, one| one.draft.persona.is_none_or(|persona| persona == standing.client));
+    Ok(Some(posts.get(original).map(|one| one.draft.shown_title()).unwrap_or_default()))
 }
 
 /// The posts that a client may have a say in.
@@ -159,6 +202,7 @@ async fn unpublished(call: &Call, reviews: &[Typed<ClientReview>], wanted: &[Pos
         let Some(standing) = gravest else { continue };
         let mut one = ClientStanding::from(client_post(engine, reviews, post, &standing).await?);
         one.client_deleted = !personas.iter().any(|persona| persona.id == standing.client && !persona.deleted);
+        one.copy_of = title_of_original(engine, post, &standing).await?;
         if let Some(lift) = standing.shown_lift() {
             one.lifted_by = engine.name_of(lift.by).await?;
             let reason = if lift.answer_removed { engine.texts().client_review.answer_removed() } else { &lift.reason };

@@ -29,6 +29,7 @@ pub(super) fn of_reading(reading: &Reading, zone: &str, language: Language) -> V
         notes.push(left_out(t.crowded(&when(&last, Some(language)))));
     }
     notes.extend(reading.ignored_parts.iter().map(|(title, part)| left_out(t.part_ignored(title, part))));
+    notes.extend(reading.empty_series_titles.iter().map(|title| left_out(t.ends_before_start(title))));
     notes.extend(reading.task_titles.iter().map(|title| left_out(t.not_an_event(title))));
     notes.extend((reading.private > 0).then(|| ImportNote::new(Kind::Private, t.private(reading.private))));
     notes

@@ -1,8 +1,13 @@
 //! What an import tells the user about each post that wasn't stored as it was written.
 
+use std::collections::BTreeSet;
+
 use assistant::by_rules::shortened;
 use assistant::week::Post;
+use domain::account::Account;
+use domain::post::Draft;
 use engine_core::engine::Engine;
+use jiff::Zoned;
 use jiff::civil::{Date, Time};
 
 use super::slots::Slot;
@@ -33,6 +38,46 @@ pub(super) fn moved(engine: &Engine, post: &Post, slot: &Slot) -> Option<String>
         Some(day) => t.answer_post_moved(&name(post), &moment(engine, day, post.time), &to),
         None => t.answer_slot_unread(&name(post), &shortened(&post.slot, QUOTED_MAX), &to),
     })
+}
+
+/// A slot's time is read as local, whatever zone the writer adds.
+pub(super) fn other_zone(engine: &Engine, post: &Post, slot: &Slot) -> Option<String> {
+    let zone = &slot.when.zone;
+    names_other_zone(&post.slot, &slot.at.in_tz(zone).ok()?).then(|| {
+        let to = moment(engine, slot.day(), Some(slot.when.local.time()));
+        engine.texts().week_plan.answer_other_zone(&name(post), &shortened(&post.slot, QUOTED_MAX), &to, zone)
+    })
+}
+
+/// Whether an offset, an abbreviation or a zone's name follows the time, and isn't that of `planned`.
+fn names_other_zone(slot: &str, planned: &Zoned) -> bool {
+    let Some((_, minutes)) = slot.split_once(':') else { return false };
+    let after_time = minutes.trim_start_matches(|c: char| c.is_ascii_digit() || c == ':' || c == '.');
+    let own = ["%:z", "%z", "%Z", "%Q"].map(|format| planned.strftime(format).to_string());
+    let is_own = |word: &str| own.iter().any(|own| own == word) || (word == "Z" && planned.offset().is_zero());
+    let is_zone = |word: &str| {
+        let is_offset = word.starts_with(['+', '-', '−']) && word.ends_with(|c: char| c.is_ascii_digit());
+        let is_name =
+            word.starts_with(char::is_uppercase) && (word.contains('/') || !word.contains(char::is_lowercase));
+        is_offset || (is_name && !["AM", "PM"].contains(&word))
+    };
+    after_time.split([' ', ',', '(', ')', '[', ']']).any(|word| is_zone(word) && !is_own(word))
+}
+
+/// Names the networks that have polls, but would refuse this one. The others always get the choices on a card.
+pub(super) fn unused_poll(engine: &Engine, post: &Post, draft: &Draft, accounts: &[Account]) -> Option<String> {
+    let lacks_poll = |account: &&Account| {
+        account.network.option("poll").is_some()
+            && draft
+                .content_for(account.id)
+                .is_some_and(|content| content.options.get(account.network, "poll").is_none())
+    };
+    let networks: BTreeSet<&str> = accounts.iter().filter(lacks_poll).map(|account| account.network.name()).collect();
+    if post.poll.is_empty() || networks.is_empty() {
+        return None;
+    }
+    let networks = Vec::from_iter(networks).join(", ");
+    Some(engine.texts().week_plan.answer_poll_unused(&name(post), &networks, &post.poll.join(" · ")))
 }
 
 pub(super) fn left_out(engine: &Engine, post: &Post) -> String {

@@ -38,7 +38,8 @@ async fn replace_planned_draft(call: &Call, command: ReplacePlannedDraft) -> Res
 async fn unchanged(engine: &Engine, asked: &Entry) -> Result<Entry, ApiError> {
     let entry = stored::open(engine, asked.post.id).await?;
     let is_changed_by_hand = entry.is_edited() || entry.has_chosen_picture || entry.is_renamed;
-    let is_newly_reserved = (entry.planned.kept && !asked.planned.kept) || (entry.was_sent && !asked.was_sent);
+    let is_newly_reserved =
+        (entry.planned.kept && !asked.planned.kept) || (entry.is_reserved() && !asked.is_reserved());
     if (is_changed_by_hand && entry.post.draft != asked.post.draft) || is_newly_reserved {
         return Err(Reject::Stale { read: asked.post.version, current: entry.post.version }.into());
     }
@@ -60,8 +61,8 @@ impl Planner {
             if draft == entry.post.draft {
                 return Ok((post, Vec::new()));
             }
-            // the rules refuse this for a draft that a colleague has touched meanwhile; only the user replaces a sent one
-            let since = (!entry.was_sent).then(|| Box::new(Since::exactly(entry.post.draft.clone())));
+            // the rules refuse this for a draft that a colleague has touched meanwhile; only the user replaces a reserved one
+            let since = (!entry.is_reserved()).then(|| Box::new(Since::exactly(entry.post.draft.clone())));
             let done = engine.mutate(Mutation::EditDraft { post, read: entry.post.version, draft, since }).await?;
             return Ok((post, Vec::from_iter(done.undo())));
         }

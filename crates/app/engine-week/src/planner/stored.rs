@@ -8,6 +8,7 @@ use contract::program::Language;
 use domain::document::campaign::Campaign;
 use domain::document::client_decisions::ClientDecisions;
 use domain::document::planned_draft::{Format, PictureKind, PlannedDraft, Proposal, Topic};
+use domain::document::reserved_draft::ReservedDraft;
 use domain::document::{Document, Typed};
 use domain::hash::ContentHash;
 use domain::id::{AccountId, PersonaId, PostId};
@@ -61,6 +62,8 @@ pub(super) struct Entry {
     pub has_chosen_picture: bool,
     /// It was sent to the client, whatever they answered.
     pub was_sent: bool,
+    /// Somebody commented on it, or restored it from the trash.
+    reserved: Option<ReservedDraft>,
     /// Somebody gave it another title or a label, which is no edit of the post either.
     pub is_renamed: bool,
 }
@@ -78,6 +81,7 @@ impl Entry {
             post,
             has_chosen_picture: false,
             was_sent: false,
+            reserved: None,
             is_renamed: false,
         })
     }
@@ -94,10 +98,15 @@ impl Entry {
         self.proposal.hash != Proposal::hash_of(&self.post.draft)
     }
 
-    /// Nobody has kept, edited, renamed, scheduled or discarded it, chosen its picture or sent it to the client.
+    /// It was sent to the client, commented on, restored or once scheduled.
+    pub(super) const fn is_reserved(&self) -> bool {
+        self.was_sent || self.reserved.is_some() || !self.post.deliveries.is_empty()
+    }
+
+    /// Nobody has kept, reserved, edited, renamed or discarded it, or chosen its picture.
     pub(super) fn is_untouched(&self) -> bool {
         let is_changed = self.is_edited() || self.has_chosen_picture || self.is_renamed;
-        self.is_open() && !self.planned.kept && !is_changed && !self.was_sent
+        self.is_open() && !self.planned.kept && !is_changed && !self.is_reserved()
     }
 
     pub(super) fn is_unwritten(&self) -> bool {
@@ -192,6 +201,8 @@ async fn with_posts(engine: &Engine, documents: Vec<Typed<PlannedDraft>>) -> Res
             entry.has_chosen_picture = engine_cards::has_chosen_picture(engine, entry.post.id, &entry.proposal).await?;
             let decisions = engine.document::<ClientDecisions>(ClientDecisions::id_of(entry.post.id, entry.persona));
             entry.was_sent = decisions.await?.is_some_and(|decisions| !decisions.text.entries.is_empty());
+            let reserved = engine.document::<ReservedDraft>(ReservedDraft::id_of(entry.post.id)).await?;
+            entry.reserved = reserved.map(|reserved| reserved.text);
             entry.is_renamed = is_renamed(engine, entry).await?;
         }
     }

@@ -62,6 +62,8 @@ pub struct Reading {
     pub converted_titles: BTreeSet<String>,
     /// An event's title, with a part of it that its dates don't follow.
     pub ignored_parts: BTreeSet<(String, String)>,
+    /// The titles of the events that are left out because their repetition ends before it starts.
+    pub empty_series_titles: BTreeSet<String>,
     /// The titles of the dated to-dos and journal entries, which are left out.
     pub task_titles: BTreeSet<String>,
     /// `until` is earlier than usual, because the later events didn't fit.
@@ -93,14 +95,18 @@ pub fn read(bytes: &[u8], zone: &TimeZone, today: Date) -> Result<Reading, Unrea
     let (groups, mut events, mut unreadable) = (by_id(&calendar), Vec::new(), BTreeSet::new());
     let mut unreadable_titles = BTreeSet::new();
     let mut converted_titles = BTreeSet::new();
+    let mut empty_series_titles = BTreeSet::new();
     let mut ignored_parts = BTreeSet::new();
     for (id, parts) in &groups {
         let public = parts.iter().filter(|part| !is_private(part));
         let main = public.max_by_key(|part| part.get("RECURRENCE-ID").is_none());
         let title = main.map(|main| line(main, "SUMMARY"));
         match reader.occurrences(parts) {
+            Some(found) if found.is_empty() => {
+                empty_series_titles.extend(title.filter(|_| main.is_some_and(|main| reader.ends_before_start(main))));
+            }
             Some(found) => {
-                let is_converted = !found.is_empty() && main.is_some_and(|main| reader.is_converted(main));
+                let is_converted = main.is_some_and(|main| reader.is_converted(main));
                 converted_titles.extend(title.filter(|_| is_converted));
                 ignored_parts.extend(ignored(&reader, parts, &found));
                 events.extend(event(id, parts, found));
@@ -134,6 +140,7 @@ pub fn read(bytes: &[u8], zone: &TimeZone, today: Date) -> Result<Reading, Unrea
                 unreadable_titles,
                 converted_titles,
                 ignored_parts,
+                empty_series_titles,
                 task_titles: tasks.iter().map(|task| line(task, "SUMMARY")).collect(),
                 is_crowded: until < to,
                 private: private_events + private_tasks.len(),

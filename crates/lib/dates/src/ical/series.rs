@@ -120,6 +120,13 @@ impl Reader<'_> {
         ignored
     }
 
+    /// Whether it would start on the days that are read, but its repetition ends before that.
+    pub fn ends_before_start(&self, event: &Component<'_>) -> bool {
+        let Some(timing) = self.timing(event).filter(|_| !is_left_out(event)) else { return false };
+        let end = end_of(&Rule::new(event.value("RRULE")), &timing.zone, Date::MAX);
+        end.is_some_and(|end| end < timing.start) && self.time(&timing, timing.start, timing.length).is_some()
+    }
+
     /// Whether it is an open to-do or a journal entry that may fall on the days that are read.
     pub fn is_dated_task(&self, entry: &Component<'_>) -> bool {
         let is_open = !is_cancelled(entry) && !entry.has("STATUS", "COMPLETED") && entry.get("COMPLETED").is_none();

@@ -150,6 +150,7 @@ pub(crate) fn decide(
         writes.extend(documents::file_texts(view, mutation, &writes)?);
         writes.extend(clients::follow(view, mutation, &writes)?);
         writes.extend(rejections::follow(view, mutation, &writes)?);
+        writes.extend(planned::follow(view, mutation)?);
         Ok(writes)
     });
     match decided {

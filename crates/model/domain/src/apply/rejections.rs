@@ -114,7 +114,7 @@ pub(super) fn answered(view: View<'_>, document: &Document, old: &ClientReview, 
         let before = old.answer(number);
         let after = review.answer(number);
         if let Some((entry, answer)) = entry.zip(before).filter(|_| !changed.has(source)) {
-            changed.rejections.extend(adopted(&current, entry, answer).map(|one| one.with_wording_of(&post.draft)));
+            changed.rejections.extend(adopted(&current, entry, answer));
         }
         // an unchanged approval may be one that version 0.5 recorded
         if before == after && !document.deleted && after.is_some_and(|answer| !answer.approved) {
@@ -143,7 +143,7 @@ pub(super) fn answered(view: View<'_>, document: &Document, old: &ClientReview, 
                     reported_by: Some(view.context().actor),
                     comment: answer.comment.clone(),
                     late: has_begun(view, post)?,
-                    ..Rejection::new(version, source, document.created_at, answer.at).with_wording_of(&post.draft)
+                    ..Rejection::new(version, source, document.created_at, answer.at)
                 };
                 lifts.retain(|lift| !lift.answer_removed || lift.rejection != rejection.id);
                 reject(&mut changed, rejection);
@@ -203,7 +203,7 @@ fn approve(all: &mut ClientRejections, post: &Post, approval: Approval) {
     let is_related = |rejection: &Rejection| {
         let rejected = &rejection.of;
         rejected.post == approval.of.post
-            || rejection.is_repeated_in(&texts)
+            || rejection.changes_in(&texts).is_some()
             || rejected.shares_words(&approval.of)
             || (series(rejected).is_some() && series(rejected) == series(&approval.of))
     };
@@ -243,10 +243,7 @@ fn guest_decided(view: View<'_>, post: &Post, verdict: Verdict) -> Decided {
     as_guest(view, post, |all, source| match verdict {
         Verdict::Approve => approve(all, post, Approval { of: Version::of(post), source, sent_at: now }),
         Verdict::RequestChanges | Verdict::Reject => {
-            reject(
-                all,
-                Rejection { late, ..Rejection::new(Version::of(post), source, now, now).with_wording_of(&post.draft) },
-            );
+            reject(all, Rejection { late, ..Rejection::new(Version::of(post), source, now, now) });
         }
         Verdict::Hold | Verdict::Override => {}
     })

@@ -14,7 +14,7 @@ use crate::hash::ContentHash;
 use crate::id::{DocumentId, PersonId, PersonaId};
 use crate::people::Persona;
 use crate::post::Post;
-use crate::text::wording::Searched;
+use crate::text::wording::{Searched, Wording};
 
 /// What is stored about one client, apart from the answers to single posts.
 #[derive(Debug, Clone)]
@@ -127,7 +127,7 @@ impl Client {
             })
             .collect();
         let texts = searched_texts(&post.draft);
-        let subject = Subject { post, current: &current, texts: &texts };
+        let subject = Subject { post, current: &current, texts: &texts, decisions };
         let mut standing: Vec<Rejection> = Vec::new();
         let mut lifted: Option<&Lift> = None;
         for rejection in of_0_5.iter().chain(&self.rejections.rejections).filter(|one| subject.is_covered_by(one)) {
@@ -155,6 +155,7 @@ struct Subject<'a> {
     post: &'a Post,
     current: &'a Version,
     texts: &'a [Searched],
+    decisions: &'a ClientDecisions,
 }
 
 impl Subject<'_> {
@@ -162,7 +163,14 @@ impl Subject<'_> {
         if planted!(RejectionLapses) {
             return rejection.of.is_same(self.current);
         }
-        self.is_same_post_or_words(rejection) || rejection.is_repeated_in(self.texts)
+        self.is_same_post_or_words(rejection)
+            || (!self.was_shown_beside(rejection) && rejection.changes_in(self.texts).is_some())
+    }
+
+    /// The client saw it as it is now in the same review, where it has an answer of its own.
+    fn was_shown_beside(self, rejection: &Rejection) -> bool {
+        let mut entries = self.decisions.entries.iter();
+        entries.any(|entry| Some(entry.review) == rejection.source.review() && Some(entry.hash) == self.current.hash)
     }
 
     fn is_same_post_or_words(self, rejection: &Rejection) -> bool {
@@ -170,8 +178,7 @@ impl Subject<'_> {
     }
 
     fn is_freed_by_lift(self, rejection: &Rejection, lift: &Lift) -> bool {
-        lift.rejection == rejection.id
-            && (lift.answer_removed || lift.of.is_same(self.current) || self.continues(rejection, &lift.of))
+        lift.rejection == rejection.id && (lift.answer_removed || self.continues(rejection, &lift.of))
     }
 
     fn is_freed_by_approval(self, rejection: &Rejection, approval: &Approval) -> bool {
@@ -180,16 +187,35 @@ impl Subject<'_> {
             return true;
         }
         let is_rejected_version = rejection.of.is_same(self.current);
-        approval.ends(rejection) && (is_exact || (!is_rejected_version && self.continues(rejection, &approval.of)))
+        // a corrected version is a near copy of the rejected one, and so are its own copies
+        let is_copy = approval.of.shares_words(self.current) && !self.is_same_post_or_words(rejection);
+        approval.ends(rejection)
+            && (is_exact || is_copy || (!is_rejected_version && self.continues(rejection, &approval.of)))
     }
 
     /// Whether the post came from a version that was let go, without going back to rejected words that this one had dropped.
     fn continues(self, rejection: &Rejection, freed: &Version) -> bool {
-        // a corrected version is a near copy of the rejected one, and so are its own copies
-        if freed.shares_words(self.current) && !self.is_same_post_or_words(rejection) {
+        freed.leads_to(self.post) && !self.is_closer_to(rejection, freed)
+    }
+
+    /// Whether the post is more like the rejected version than `freed` was.
+    fn is_closer_to(self, rejection: &Rejection, freed: &Version) -> bool {
+        if rejection.of.shares_words(freed) {
+            return false;
+        }
+        if rejection.of.shares_words(self.current) {
             return true;
         }
-        freed.leads_to(self.post) && (!rejection.of.shares_words(self.current) || rejection.of.shares_words(freed))
+        if freed.is_same(self.current) || freed.words == self.current.words {
+            return false;
+        }
+        let Some(changes) = rejection.changes_in(self.texts) else { return false };
+        // a version whose texts are no longer known may have changed just one word
+        if freed.words.is_empty() {
+            return changes == 0;
+        }
+        let earlier_texts: Vec<Searched> = freed.wordings.iter().map(Wording::searched).collect();
+        rejection.changes_in(&earlier_texts).is_none_or(|earlier| changes < earlier)
     }
 }
 

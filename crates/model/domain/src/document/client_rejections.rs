@@ -40,6 +40,9 @@ pub struct Version {
     /// Hashes of its texts, with and without closing hashtags. Links, case, spaces and punctuation don't count. Empty if the texts
     /// are no longer known.
     pub words: BTreeSet<ContentHash>,
+    /// What its near copies are recognised by. Empty if the texts are short or no longer known.
+    #[serde(default)]
+    pub(crate) wordings: BTreeSet<Wording>,
 }
 
 /// How an answer arrived.
@@ -73,9 +76,9 @@ pub struct Rejection {
     pub comment: String,
     /// The post had already gone out to an account when this was recorded.
     pub late: bool,
-    /// What its near copies are recognised by. Empty if the texts are short or no longer known.
+    /// The post that the client rejected, if this one is a copy of it.
     #[serde(default)]
-    pub(crate) wordings: BTreeSet<Wording>,
+    pub(crate) original: Option<PostId>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -94,13 +97,16 @@ impl Version {
 
     fn of_draft(post: PostId, draft: &Draft) -> Self {
         let words = contents(draft).into_iter().flat_map(fingerprints).collect();
-        Self { post, place: None, hash: ShownPost::hash_of(draft), words }
+        let wordings = contents(draft).into_iter().filter_map(|content| Wording::of(&content.words())).collect();
+        Self { post, place: None, hash: ShownPost::hash_of(draft), words, wordings }
     }
 
     /// The version that a review showed. The post may have changed since.
     pub fn shown(&self, hash: ContentHash) -> Self {
-        let words = if self.hash == Some(hash) { self.words.clone() } else { BTreeSet::new() };
-        Self { post: self.post, place: self.place.clone(), hash: Some(hash), words }
+        if self.hash == Some(hash) {
+            return self.clone();
+        }
+        Self { hash: Some(hash), words: BTreeSet::new(), wordings: BTreeSet::new(), ..self.clone() }
     }
 
     pub(crate) fn is_same(&self, other: &Self) -> bool {
@@ -143,7 +149,7 @@ fn fingerprints(content: &Content) -> Vec<ContentHash> {
     marks.iter().filter(|bytes| !bytes.is_empty()).map(|bytes| ContentHash::of_request(bytes)).collect()
 }
 
-/// A draft's texts, for [`Rejection::is_repeated_in`].
+/// A draft's texts, for [`Rejection::changes_in`].
 pub(crate) fn searched_texts(draft: &Draft) -> Vec<Searched> {
     contents(draft).into_iter().map(|content| Searched::of(&content.words())).collect()
 }
@@ -169,29 +175,17 @@ impl Rejection {
             Source::Carried => uuid::Uuid::nil(),
         };
         let id = DocumentId::of(&format!("client_rejection/{origin}/{}", at.as_nanosecond()), of.post.uuid());
-        Self {
-            id,
-            of,
-            source,
-            sent_at,
-            at,
-            reported_by: None,
-            comment: String::new(),
-            late: false,
-            wordings: BTreeSet::new(),
-        }
+        Self { id, of, source, sent_at, at, reported_by: None, comment: String::new(), late: false, original: None }
     }
 
-    /// Adds the draft's wording, if it still is the version that was rejected.
-    pub(crate) fn with_wording_of(mut self, draft: &Draft) -> Self {
-        if self.of.hash == ShownPost::hash_of(draft) {
-            self.wordings = contents(draft).into_iter().filter_map(|content| Wording::of(&content.words())).collect();
-        }
-        self
+    /// The post that the client's answer is about.
+    pub fn rejected_post(&self) -> PostId {
+        self.original.unwrap_or(self.of.post)
     }
 
-    pub(crate) fn is_repeated_in(&self, texts: &[Searched]) -> bool {
-        self.wordings.iter().any(|wording| texts.iter().any(|text| wording.is_in(text)))
+    /// How many of the rejected words the closest of the texts changes. `None` if none of them is a near copy.
+    pub(crate) fn changes_in(&self, texts: &[Searched]) -> Option<usize> {
+        self.of.wordings.iter().flat_map(|wording| texts.iter().filter_map(|text| wording.changes_in(text))).min()
     }
 
     /// A request for changes as version 0.5 stored it, which has no time of its own.
@@ -203,12 +197,13 @@ impl Rejection {
     /// The same rejection for a copy in this workspace.
     #[must_use]
     pub fn for_copy(&self, copy: PostId, place: Option<Place>) -> Self {
-        Self { of: Version { post: copy, place, ..self.of.clone() }, late: false, ..self.clone() }
+        let original = Some(self.rejected_post()).filter(|original| *original != copy);
+        Self { of: Version { post: copy, place, ..self.of.clone() }, late: false, original, ..self.clone() }
     }
 
     /// For a post that arrives from another workspace, where its client rejected it at `at`.
     pub fn carried(post: PostId, draft: &Draft, at: Timestamp, comment: String) -> Self {
-        Self { comment, ..Self::new(Version::of_draft(post, draft), Source::Carried, at, at).with_wording_of(draft) }
+        Self { comment, ..Self::new(Version::of_draft(post, draft), Source::Carried, at, at) }
     }
 }
 

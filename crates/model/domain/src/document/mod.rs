@@ -145,6 +145,7 @@ types! {
         client_rejections::ClientRejections, "client_rejections", Named;
         client_lifts::ClientLifts, "client_lifts", Named;
         client_guests::ClientGuests, "client_guests", Named;
+        reserved_draft::ReservedDraft, "reserved_draft", Named;
     ]
 }
 

@@ -139,7 +139,7 @@ impl<'a> Desk<'a> {
         }
     }
 
-    /// What is seen of the planned drafts among `posts` that are neither scheduled, kept nor sent to a client.
+    /// What is seen of the planned drafts among `posts` that are neither scheduled nor reserved.
     fn unreserved(&mut self, posts: &[PostId]) -> BTreeMap<PostId, ContentHash> {
         let mut seen = BTreeMap::new();
         for id in posts.iter().filter(|id| id.is_from_plan()) {

@@ -5,6 +5,7 @@ use crate::document::chosen_picture::ChosenPicture;
 use crate::document::client_decisions::ClientDecisions;
 use crate::document::client_review::ClientReview;
 use crate::document::planned_draft::{PlannedDraft, Proposal};
+use crate::document::reserved_draft::ReservedDraft;
 use crate::document::{Body, Change, Write};
 use crate::id::{DocumentId, PostId};
 use crate::mutation::Mutation;
@@ -17,6 +18,7 @@ pub struct SlotDraft {
     planned: PlannedDraft,
     was_sent: bool,
     chosen: ChosenPicture,
+    reserved: ReservedDraft,
 }
 
 fn body<B: Body>(record: Option<&Record>) -> B {
@@ -33,7 +35,7 @@ fn decisions_key(post: &Post) -> Option<Key> {
 impl SlotDraft {
     /// The records that [`SlotDraft::read`] asks for.
     pub fn keys(post: &Post) -> Vec<Key> {
-        let documents = [PlannedDraft::id(post.id), ChosenPicture::id_of(post.id)];
+        let documents = [PlannedDraft::id(post.id), ChosenPicture::id_of(post.id), ReservedDraft::id_of(post.id)];
         documents.into_iter().map(Key::Document).chain(decisions_key(post)).collect()
     }
 
@@ -43,13 +45,14 @@ impl SlotDraft {
             post: post.clone(),
             planned: body(get(Key::Document(PlannedDraft::id(post.id)))),
             was_sent: !decisions.entries.is_empty(),
+            reserved: body(get(Key::Document(ReservedDraft::id_of(post.id)))),
             chosen: body(get(Key::Document(ChosenPicture::id_of(post.id)))),
         }
     }
 
-    /// Somebody has kept it, or sent it to the client.
+    /// Somebody has kept it, commented on it, restored it or sent it to the client.
     pub const fn is_reserved(&self) -> bool {
-        self.planned.kept || self.was_sent
+        self.planned.kept || self.was_sent || self.reserved.post.is_some()
     }
 
     /// It is reserved or scheduled, or it has a person's words or choice of picture, or a writer's text. Only what the rules
@@ -101,13 +104,15 @@ fn written<B: Body>(write: &Write) -> Option<B> {
     }
 }
 
-/// The planned drafts that this writes, keeps, schedules or sends to a client.
+/// The planned drafts that this writes, reserves, schedules or sends to a client.
 pub fn posts_changed_by(mutation: &Mutation) -> Vec<PostId> {
     let mut posts = match mutation {
         Mutation::CreatePost { post, .. }
         | Mutation::DraftIdea { post, .. }
         | Mutation::EditDraft { post, .. }
         | Mutation::RestoreVersion { post, .. }
+        | Mutation::AddComment { post, .. }
+        | Mutation::RestorePost { post, as_draft: true, .. }
         | Mutation::SchedulePost { post, .. } => vec![*post],
         Mutation::ChangePosts { posts, change, .. } if change.signs_off() => posts.clone(),
         Mutation::WriteDocument(write) => {

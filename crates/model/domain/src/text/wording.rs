@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
+use unicode_segmentation::UnicodeSegmentation as _;
 
 use super::closing;
 use super::compare::Prose;
@@ -12,6 +13,8 @@ const WORDS_PER_CHANGE: usize = 8;
 /// Unrelated posts often contain a text with fewer words or letters, such as a greeting.
 const WORDS_MIN: usize = 4;
 const LETTERS_MIN: usize = 12;
+/// A text with up to so many words may be a common phrase. It counts only as half or more of the sentences that it is in.
+const PHRASE_WORDS_MAX: usize = 7;
 /// A longer text is recognised by its beginning.
 const WORDS_MAX: usize = 200;
 
@@ -26,6 +29,8 @@ pub(crate) struct Wording(Vec<Vec<WordHash>>);
 pub(crate) struct Searched {
     in_order: Vec<WordHash>,
     sorted: Vec<WordHash>,
+    /// For each sentence, the position after its last word.
+    sentence_ends: Vec<usize>,
 }
 
 impl Wording {
@@ -35,7 +40,7 @@ impl Wording {
         let mut word_count = 0;
         let mut letter_count = 0;
         for line in without_closing_tags(text).lines() {
-            let mut line = words(line);
+            let mut line = words(&Prose::of(line).text);
             line.truncate(WORDS_MAX - word_count);
             word_count += line.len();
             letter_count += line.concat().chars().count();
@@ -46,24 +51,59 @@ impl Wording {
         (word_count >= WORDS_MIN && letter_count >= LETTERS_MIN).then_some(Self(lines))
     }
 
-    pub(crate) fn is_in(&self, text: &Searched) -> bool {
-        self.0.iter().all(|line| text.has(line))
+    /// How many of its words are changed in `text`. `None` if the text doesn't repeat it.
+    pub(crate) fn changes_in(&self, text: &Searched) -> Option<usize> {
+        let is_phrase = self.0.iter().map(Vec::len).sum::<usize>() <= PHRASE_WORDS_MAX;
+        if is_phrase {
+            return self.0.iter().all(|line| text.has_phrase(line)).then_some(0);
+        }
+        self.0.iter().map(|line| text.changes_to(line)).sum()
+    }
+
+    /// For a text of which only the wording is left. Each line counts as a sentence.
+    pub(crate) fn searched(&self) -> Searched {
+        Searched::of_sentences(self.0.iter().cloned())
     }
 }
 
 impl Searched {
     pub(crate) fn of(text: &str) -> Self {
-        let in_order = hashes(&words(text));
-        let mut sorted = in_order.clone();
-        sorted.sort_unstable();
-        Self { in_order, sorted }
+        let prose = Prose::of(text).text;
+        Self::of_sentences(prose.split_sentence_bounds().map(|sentence| hashes(&words(sentence))))
     }
 
-    fn has(&self, line: &[WordHash]) -> bool {
+    fn of_sentences(sentences: impl Iterator<Item = Vec<WordHash>>) -> Self {
+        let mut in_order = Vec::new();
+        let mut sentence_ends = Vec::new();
+        for sentence in sentences {
+            in_order.extend(sentence);
+            sentence_ends.push(in_order.len());
+        }
+        let mut sorted = in_order.clone();
+        sorted.sort_unstable();
+        Self { in_order, sorted, sentence_ends }
+    }
+
+    fn has_phrase(&self, phrase: &[WordHash]) -> bool {
+        let is_main_part = |start: usize| {
+            let ends = || self.sentence_ends.iter().copied();
+            let from = ends().rfind(|end| *end <= start).unwrap_or_default();
+            ends().find(|end| *end >= start + phrase.len()).is_some_and(|to| to - from <= 2 * phrase.len())
+        };
+        let mut passages = self.in_order.windows(phrase.len().max(1)).enumerate();
+        passages.any(|(start, passage)| passage == phrase && is_main_part(start))
+    }
+
+    /// `None` if there are too many.
+    fn changes_to(&self, line: &[WordHash]) -> Option<usize> {
         let allowed = line.len() / WORDS_PER_CHANGE;
         // this rules out nearly every text before the slower comparison
         let mut absent = line.iter().filter(|word| self.sorted.binary_search(word).is_err());
-        absent.nth(allowed).is_none() && self.fewest_changes(line) <= allowed
+        if absent.nth(allowed).is_some() {
+            return None;
+        }
+        let changes = self.fewest_changes(line);
+        (changes <= allowed).then_some(changes)
     }
 
     /// The edit distance between the line and the passage that is most like it (Sellers' algorithm).
@@ -86,10 +126,10 @@ pub(crate) fn without_closing_tags(text: &str) -> String {
     Vec::from_iter(text.lines().map(|line| closing::split(line).0)).join("\n")
 }
 
-/// In lower case and without links. In a script without spaces, each letter counts as a word.
+/// In lower case. In a script without spaces, each letter counts as a word.
 fn words(text: &str) -> Vec<String> {
     let mut words = Vec::new();
-    for run in Prose::of(text).text.to_lowercase().split(|c| !is_letter(c)) {
+    for run in text.to_lowercase().split(|c| !is_letter(c)) {
         let letters: Vec<char> = run.chars().collect();
         words.extend(letters.chunk_by(|one, next| !is_unspaced(*one) && !is_unspaced(*next)).map(String::from_iter));
     }

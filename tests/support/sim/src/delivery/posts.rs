@@ -180,15 +180,19 @@ impl World {
     }
 
     pub fn rewrite(&mut self, who: usize, item: usize) -> Result<()> {
+        self.rewrite_as(who, item, Self::words)
+    }
+
+    pub fn rewrite_as(&mut self, who: usize, item: usize, words: fn(&Self, Mark) -> String) -> Result<()> {
         let (mut view, version) = (self.view(who, item)?, self.items[item].written.len());
         let mut draft = view["post"]["draft"].take();
         let Some(parts) = draft["base"]["parts"].as_array_mut() else { return Ok(()) };
         for (part, old) in parts.iter_mut().enumerate() {
-            old["text"] = json!(self.words(Mark { item, part, version }));
+            old["text"] = json!(words(self, Mark { item, part, version }));
         }
         if draft["base"]["first_comment"].is_string() {
             draft["base"]["first_comment"] =
-                json!(self.words(Mark { item, part: self.items[item].parts - 1, version }));
+                json!(words(self, Mark { item, part: self.items[item].parts - 1, version }));
         }
         self.items[item].written.push(self.time.now());
         let body = json!({ "post": self.items[item].id, "read": view["post"]["version"], "draft": draft });

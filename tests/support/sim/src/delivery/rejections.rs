@@ -130,7 +130,7 @@ impl World {
         let list = if approved { "approved" } else { "changes_requested" };
         self.note(format!("the client answers {list} to version {}", review.version));
         self.succeed(ANSWER, json!({ "review": review.id, list: [1] }))?;
-        review.was_rejected |= !approved && review.approved != Some(false);
+        review.was_rejected |= !approved;
         review.approved = Some(approved);
         self.sync(ADA).map(drop)
     }
@@ -147,7 +147,8 @@ impl World {
 
     fn edit_and_sign_off(&mut self, story: &mut Story) -> Result<()> {
         story.version += 1;
-        self.rewrite(ADA, story.item)?;
+        // too short to be a near copy of a rejected version, which would stop the post again
+        self.rewrite_as(ADA, story.item, |world, mark| format!("{mark} {}", world.choose(&["Rye", "Spelt"])))?;
         self.sign_off(ADA, story.item)
     }
 

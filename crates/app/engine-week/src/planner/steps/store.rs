@@ -26,6 +26,7 @@ pub(in crate::planner) async fn store(
     for (Placed { place, post, checked }, composed) in plan.placed.iter().zip(drafts) {
         let Composed { mut draft, proposal, note } = composed;
         draft.labels.extend(label.map(str::to_owned));
+        let poll_note = notes::unused_poll(engine, post, &draft, &plan.week.accounts);
         let is_doubtful = !proposal.problems.is_empty();
         let Some(id) = save(planner, place, draft, proposal, result).await? else {
             result.notes.push(notes::left_out(engine, post));
@@ -33,6 +34,8 @@ pub(in crate::planner) async fn store(
         };
         result.doubtful.extend(is_doubtful.then_some(id));
         result.notes.extend(note);
+        result.notes.extend(poll_note);
+        result.notes.extend(notes::other_zone(engine, post, &place.slot));
         result.notes.extend(notes::marks(engine, post, &checked.marks));
     }
     name::suggest(&planner.call, &plan.week, &plan.remarks, result).await

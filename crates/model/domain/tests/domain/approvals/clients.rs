@@ -373,6 +373,8 @@ fn a_near_copy_is_stopped_and_another_post_is_not() {
         (OFFER, "All drinks are half price this Monday until six", None),
         (OFFER, "This Friday we are open until half six, and all cakes have a new price", None),
         ("Rye is back on Friday", "Spelt is back on Friday", None),
+        ("Fresh from the oven", "Tom loves to eat a pretzel fresh from the oven before his shift.", None),
+        ("Fresh from the oven", "Now fresh from the oven! Tom loves to eat a pretzel before his shift.", REJECTED),
         ("Good morning!", "Good morning! We open at nine today.", None),
         ("Rye #bread #local #bakery #fresh", "Spelt #bread #local #bakery #fresh", None),
         (&signed("Rye is back"), &signed("Closed on Monday"), None),
@@ -406,4 +408,47 @@ fn a_delivery_to_an_account_that_was_taken_off_the_post_may_not_go() {
     let targets = vec![Target { account: account_id(OTHER_ACCOUNT), variant: None }];
     office.edit(DAN, Draft { targets, ..for_cafe(WORDS) });
     assert_eq!(obstacle(&mut office, POST), Some(Obstacle::ChangedAfterSignOff));
+}
+
+#[test]
+fn a_lift_frees_only_its_own_post() {
+    for text in [OFFER.to_owned(), format!("{OFFER}. Yum")] {
+        let mut office = agency();
+        add_post(&mut office, OFFER);
+        ask(&mut office, OTHER_POST, false);
+        rewrite(&mut office, for_cafe(&text));
+        office.done(DAN, &lift(&office, DAN));
+        assert_eq!([POST, OTHER_POST].map(|id| obstacle(&mut office, id)), [None, REJECTED]);
+    }
+}
+
+#[test]
+fn a_freed_post_is_stopped_when_an_edit_brings_it_closer_to_the_rejected_text() {
+    for corrected in ["Cakes have a small discount".to_owned(), OFFER.replace("six", "five")] {
+        let mut approved = agency();
+        rewrite(&mut approved, for_cafe(OFFER));
+        ask(&mut approved, POST, false);
+        rewrite(&mut approved, for_cafe(&corrected));
+        let mut lifted = approved.clone();
+        lifted.done(DAN, &lift(&lifted, DAN));
+        ask(&mut approved, POST, true);
+        for mut office in [approved, lifted] {
+            rewrite(&mut office, for_cafe(&format!("{corrected}. Yum")));
+            assert_eq!(obstacle(&mut office, POST), None, "{corrected}");
+            rewrite(&mut office, for_cafe(&format!("{OFFER}. Yum")));
+            assert_eq!(obstacle(&mut office, POST), REJECTED, "{corrected}");
+        }
+    }
+}
+
+#[test]
+fn a_similar_post_of_the_same_review_is_free_as_the_client_saw_it() {
+    let mut office = agency();
+    add_post(&mut office, OFFER);
+    rewrite(&mut office, for_cafe(&OFFER.replace("Friday", "Monday")));
+    let review = send(&mut office, &[OTHER_POST, POST]);
+    answer(&mut office, review, &[false]);
+    assert_eq!([POST, OTHER_POST].map(|id| obstacle(&mut office, id)), [None, REJECTED]);
+    rewrite(&mut office, for_cafe(&format!("{OFFER}. Yum")));
+    assert_eq!(obstacle(&mut office, POST), REJECTED);
 }
