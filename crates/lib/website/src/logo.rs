@@ -13,6 +13,8 @@ const CANDIDATES_MAX: usize = 6;
 const LOGOS_MAX: usize = 3;
 /// The images at the top of a page that are looked at. Further down, only the footer's are.
 const TOP: usize = 12;
+/// After so many letters, a logo in the content is that of a review site, an association or a supplier.
+const OPENING_LETTERS: usize = 500;
 /// The score of an image of which nothing is known but that it comes first in the header.
 const GUESS: u8 = 1;
 
@@ -65,8 +67,9 @@ fn score(dom: &Dom, at: usize, url: Option<&Url>, base: &Url, place: usize) -> O
     let is_in_named = around().any(|node| says_logo(&node.labels) || (in_header && node.is_called("brand branding")));
     let link = around().chain([node]).find(|node| node.name == "a");
     let leads_home = link.is_some_and(|link| leads_home(link, base));
+    let any_link = dom.upwards(at).map(|(_, node)| node).find(|node| node.name == "a");
     let leads_away =
-        link.and_then(|link| base.join(link.get("href")).ok()).is_some_and(|url| !links::is_same_site(&url, base));
+        any_link.and_then(|link| base.join(link.get("href")).ok()).is_some_and(|url| !links::is_same_site(&url, base));
     let in_footer = dom.ancestors(at).any(|(at, node)| clutter::is_footer(dom, at, node));
     // partners' logos lead to their sites, or come in rows
     let is_partner = around().any(|node| node.is_called("partner* sponsor* client clients logos press"));
@@ -75,7 +78,9 @@ fn score(dom: &Dom, at: usize, url: Option<&Url>, base: &Url, place: usize) -> O
         && (node.is_called("icon lucide feather fa bi") || around().any(|node| node.name == "button"));
     // with a label, it is a button for a chat or a booking service
     let may_lead_away = in_header && is_named && place == 0 && link.is_some_and(|link| link.letters == 0);
-    if is_partner || is_icon || (leads_away && !may_lead_away) || (place >= TOP && !in_footer) {
+    let letters_before = dom.node(BODY).letters.saturating_sub(node.letters + node.letters_after);
+    let is_in_content = !in_header && !in_footer && !leads_home && letters_before > OPENING_LETTERS;
+    if is_partner || is_icon || is_in_content || (leads_away && !may_lead_away) || (place >= TOP && !in_footer) {
         return None;
     }
     let is_likely = match url {

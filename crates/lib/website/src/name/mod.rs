@@ -215,7 +215,8 @@ impl Evidence {
         let is_in_address = self.is_in_address(name);
         let mentions = self.mentions(name);
         // sentences confirm a name, but repeating a phrase doesn't make it one
-        let in_prose = (mentions as f32 * if name.contains(' ') { 1.0 } else { 0.4 }).min(offers);
+        let backing = if offers > 0.0 && is_in_address { offers + ADDRESS } else { offers };
+        let in_prose = (mentions as f32 * if name.contains(' ') { 1.0 } else { 0.4 }).min(backing);
         let in_prose = if self.is_fragment(name) { 0.0 } else { in_prose };
 
         let is_confirmed = is_in_address || mentions > 1 || voters.iter().any(|place| place.names_the_site());

@@ -115,3 +115,13 @@ fn a_logo_that_is_drawn_in_the_page_has_the_pages_colour() {
     let file = svg::embedded(logos.first().unwrap().as_str()).unwrap();
     assert_eq!(drawn(&file).unwrap().main_colour(), Some([0xaa, 0x33, 0x33]));
 }
+
+#[test]
+fn the_logo_of_a_review_site_or_an_association_is_not_the_sites_own() {
+    let count = |html: &str| logo::candidates(&page("/", html), &Business::default(), &Manifest::default()).len();
+    let mark = "<svg class=site_logo viewBox='0 0 9 9'><path d='M0 0h5v9H0z' fill='#a33'/></svg>";
+    let text = "We fell, prune and plant trees. ".repeat(30);
+    assert_eq!(count(&format!("<div>{mark}</div><p>{text}")), 1);
+    assert_eq!(count(&format!("<a href=https://reviews.example/7><div>{mark}</div><p>{text}</p></a>")), 0);
+    assert_eq!(count(&format!("<p>{text}</p><div><img src=guild.png alt='Guild logo'></div>")), 0);
+}

@@ -114,3 +114,12 @@ fn a_site_that_signs_with_its_domain_is_not_named_after_its_trade() {
     let body = "<h1>KiviMylly.fi</h1><p>Leipomo on auki joka aamu kello kuudesta.<footer>© Kivimylly.fi 2027</footer>";
     assert_eq!(name(&[("Kivimylly.fi | Leipomo", body)]), "KiviMylly");
 }
+
+#[test]
+fn the_heading_the_email_and_the_text_outvote_an_outdated_title() {
+    let text = "<p>Leipomo Uusi Mylly on auki joka aamu kello kuudesta.".to_owned()
+        + "<p>Uusi Mylly leipoo ruisleipää omasta juuresta.<p>Myös kakut tekee Uusi Mylly alusta asti itse."
+        + "<p>Tilaukset toimittaa Uusi Mylly kotiovelle asti.";
+    let body = format!("<h1>Uusi Mylly</h1>{text}<p><a href=mailto:uusimylly@mail.example>Posti</a>");
+    assert_eq!(name(&[("Vanha Kivi | Etusivu", &body), ("Vanha Kivi | Hinnasto", "")]), "Uusi Mylly");
+}
