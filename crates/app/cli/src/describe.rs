@@ -1,7 +1,10 @@
 //! `sendoff describe`: the JSON Schema of a command's request. The build script generates the schemas.
 
+use std::collections::HashMap;
+
 use domain::api::{ApiScope, WebhookEvent};
 use domain::network::Network;
+use serde_json::value::RawValue;
 use serde_json::{Value, json};
 
 use crate::call;
@@ -14,7 +17,8 @@ pub fn run(command: &str) -> Outcome {
 }
 
 pub fn schema(command: &str) -> Option<Value> {
-    let mut schema = schemas().get_mut(command)?.take();
+    let all: HashMap<&str, &RawValue> = serde_json::from_str(SCHEMAS).ok()?;
+    let mut schema = serde_json::from_str(all.get(command)?.get()).ok()?;
     add_values(&mut schema);
     Some(schema)
 }

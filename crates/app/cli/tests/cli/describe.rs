@@ -1,5 +1,6 @@
 //! `sendoff describe` against the real request types: what a schema allows is accepted, and what it requires is needed.
 
+use std::collections::HashSet;
 use std::process::Command;
 
 use serde_json::{Map, Value, json};
@@ -114,8 +115,9 @@ fn every_command_has_a_schema_that_agrees_with_its_request_type() {
             !schema.to_string().contains("x-unknown"),
             "add this type to `primitive` in build/schema.rs: {schema:#}"
         );
-        for (choice, full) in (0..EXAMPLES).flat_map(|choice| [(choice, true), (choice, false)]) {
-            let request = example(&schema, &schema, choice, full);
+        let examples = |choice| [true, false].map(|full| example(&schema, &schema, choice, full));
+        let distinct: HashSet<Value> = (0..EXAMPLES).flat_map(examples).collect();
+        for request in distinct {
             let written = read(&request).unwrap_or_else(|error| panic!("{name} refuses {request}: {error}"));
             assert!(fits(&schema, &schema, &written), "the schema of {name} refuses {written}");
         }
