@@ -56,24 +56,32 @@ pub fn folder() -> PathBuf {
     std::env::var_os("SENDOFF_COUNTERPARTS").map_or_else(|| target().join("counterparts"), |folder| root().join(folder))
 }
 
-pub fn install() -> Result<()> {
+/// What the quick suite needs.
+pub fn install_quick() -> Result<()> {
     let sources = root().join("tests/counterparts");
     let node = node()?;
     pds(&sources.join("atproto-pds"), &node)?;
     from_npm(&sources.join("axe"), &folder().join("axe"), &mut npm_for(&node), "axe-core")?;
+    python(&sources.join("mail"), &folder().join("mail-venv"), "mail server")?;
+    mastodon(&sources.join("mastodon"))
+}
+
+/// What the default suite needs.
+pub fn install() -> Result<()> {
+    install_quick()?;
+    let sources = root().join("tests/counterparts");
+    let node = node()?;
     from_npm(&sources.join("mcp"), &folder().join("mcp"), npm_for(&node).arg("--ignore-scripts"), "MCP Inspector")?;
     from_npm(&sources.join("prism"), &folder().join("prism"), npm_for(&node).arg("--ignore-scripts"), "Prism")?;
     from_npm(&sources.join("buffer"), &folder().join("buffer"), npm_for(&node).arg("--ignore-scripts"), "Buffer CLI")?;
     // both are started from the start files beside their lock files
     from_npm(&sources.join("oidc"), &folder().join("oidc"), &mut npm_for(&node), "identity provider")?;
-    python(&sources.join("mail"), &folder().join("mail-venv"), "mail server")?;
     python(&sources.join("stripe"), &folder().join("stripe-venv"), "localstripe")?;
     python(&sources.join("schemathesis"), &folder().join("schemathesis-venv"), "schemathesis")?;
     python(&sources.join("standardwebhooks"), &folder().join("standardwebhooks-venv"), "Standard Webhooks library")?;
     python(&sources.join("web-push"), &folder().join("web-push-venv"), "http_ece")?;
     python(&sources.join("scim"), &folder().join("scim-venv"), "scim2-tester")?;
     python(&sources.join("meta"), &folder().join("meta-venv"), "Meta's SDK")?;
-    mastodon(&sources.join("mastodon"))?;
     if cfg!(target_os = "linux") && crate::process::on_path("micromamba") {
         from_conda(&folder().join("ntfy"), NTFY_PACKAGE, "ntfy")?;
     }

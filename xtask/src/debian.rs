@@ -3,20 +3,18 @@
 use crate::process::{note, on_path, output, run, step, succeeds};
 use anyhow::{Result, bail};
 use std::collections::BTreeSet;
+use std::io::IsTerminal;
 use std::process::Command;
 
-/// What the program is built from, by Debian's names.
-pub const BUILD: &[&str] =
-    &["libayatana-appindicator3-dev", "libdbus-1-dev", "libssl-dev", "libwebkit2gtk-4.1-dev", "pkg-config"];
+/// What the command line is built from, by Debian's names.
+pub const BUILD: &[&str] = &["libssl-dev", "pkg-config"];
 
-/// What the suite needs on top: the real window without a screen, a session bus, a keyring, notifications, deep links, the
-/// zones of the world, what videos are re-encoded with, the server's other database, and what the servers that the tests talk
-/// to are built from.
-pub const TEST: &[&str] = &[
-    "age",
+/// What the window is built from in addition.
+pub const WINDOW: &[&str] = &["libayatana-appindicator3-dev", "libdbus-1-dev", "libwebkit2gtk-4.1-dev"];
+
+/// What the quick suite needs in addition: a desktop without a screen, ffmpeg, and what the test servers are built from.
+pub const QUICK_TESTS: &[&str] = &[
     "dbus-daemon",
-    "chromium",
-    "chromium-driver",
     "dbus-x11",
     "desktop-file-utils",
     "dunst",
@@ -27,20 +25,11 @@ pub const TEST: &[&str] = &[
     "g++",
     "gnome-keyring",
     "iproute2",
-    "libfaketime",
     "libglib2.0-bin",
-    "libheif-examples",
     "make",
-    "minisign",
-    "openssl",
-    "php-codesniffer",
     "poppler-utils",
-    "postgresql",
     "python3",
     "python3-venv",
-    "radicale",
-    "tesseract-ocr",
-    "tinyproxy-bin",
     "tzdata",
     "webkit2gtk-driver",
     "xauth",
@@ -48,6 +37,22 @@ pub const TEST: &[&str] = &[
     "xdg-utils",
     "xdotool",
     "xvfb",
+];
+
+/// What only the other tests and the linters need.
+pub const OTHER_TESTS: &[&str] = &[
+    "age",
+    "chromium",
+    "chromium-driver",
+    "libfaketime",
+    "libheif-examples",
+    "minisign",
+    "openssl",
+    "php-codesniffer",
+    "postgresql",
+    "radicale",
+    "tesseract-ocr",
+    "tinyproxy-bin",
 ];
 
 /// What the Windows executables are linked with.
@@ -59,13 +64,13 @@ pub fn ensure(packages: &[&str]) -> Result<()> {
         return Ok(());
     }
     if !on_path("dpkg-query") {
-        return elsewhere_on_linux();
+        return elsewhere_on_linux(packages.iter().any(|package| WINDOW.contains(package)));
     }
     let missing = missing(packages)?;
     if missing.is_empty() {
         return Ok(());
     }
-    step(&format!("system packages: {} missing", missing.len()));
+    step("installing these system packages with apt-get:");
     note(&missing.join(" "));
     install(&missing)
 }
@@ -98,13 +103,13 @@ fn install(packages: &[&str]) -> Result<()> {
             Command::new("apt-get")
         } else {
             let mut sudo = Command::new("sudo");
-            sudo.args(["-n", "DEBIAN_FRONTEND=noninteractive", "apt-get"]);
+            sudo.args(["DEBIAN_FRONTEND=noninteractive", "apt-get"]);
             sudo
         };
         command.env("DEBIAN_FRONTEND", "noninteractive").args(arguments);
         command
     };
-    if !on_path("apt-get") || !(as_root || succeeds(Command::new("sudo").args(["-n", "true"]))) {
+    if !on_path("apt-get") || !(as_root || may_use_sudo()) {
         bail!("this needs system packages that you have to install. Run:\n\n    sudo {by_hand}\n");
     }
     let wanted = [&["install", "-y", "--no-install-recommends"], packages].concat();
@@ -117,16 +122,35 @@ fn install(packages: &[&str]) -> Result<()> {
     run(&mut apt(&wanted))
 }
 
+/// At a terminal, `sudo` may ask for the password. Elsewhere nobody could answer.
+fn may_use_sudo() -> bool {
+    if succeeds(Command::new("sudo").args(["--non-interactive", "true"])) {
+        return true;
+    }
+    if !on_path("sudo") || !std::io::stdin().is_terminal() {
+        return false;
+    }
+    note("sudo needs your password for that, and for nothing else. Ctrl+C cancels");
+    run(Command::new("sudo").arg("--validate")).is_ok()
+}
+
 /// Linux without dpkg: the compiler's own way of finding libraries decides, and the names are given for the two usual families.
-fn elsewhere_on_linux() -> Result<()> {
-    let libraries = ["webkit2gtk-4.1", "dbus-1", "libcrypto"];
+fn elsewhere_on_linux(with_window: bool) -> Result<()> {
+    let mut libraries = vec!["libcrypto"];
+    let mut fedora = "openssl-devel pkgconf gcc".to_owned();
+    let mut arch = "openssl pkgconf base-devel".to_owned();
+    if with_window {
+        libraries.extend(["webkit2gtk-4.1", "dbus-1"]);
+        fedora.push_str(" webkit2gtk4.1-devel libayatana-appindicator-gtk3 dbus-devel");
+        arch.push_str(" webkit2gtk-4.1 libayatana-appindicator dbus");
+    }
     if libraries.iter().all(|name| succeeds(Command::new("pkg-config").args(["--exists", name]))) {
         return Ok(());
     }
     bail!(
         "this needs system packages that you have to install. Run one of:\n\n    \
-         Fedora: sudo dnf install webkit2gtk4.1-devel libayatana-appindicator-gtk3 dbus-devel openssl-devel pkgconf gcc\n    \
-         Arch:   sudo pacman -S --needed webkit2gtk-4.1 libayatana-appindicator dbus openssl pkgconf base-devel\n"
+         Fedora: sudo dnf install {fedora}\n    \
+         Arch:   sudo pacman -S --needed {arch}\n"
     )
 }
 

@@ -4,7 +4,7 @@
 //! With `CARGO_INCREMENTAL=0`, the next command would compile all our crates again. So this program wraps the compiler and drops
 //! the option, which cargo doesn't count as a change.
 
-use crate::process::{note, step};
+use crate::process::{note, run, step};
 use anyhow::{Context, Result};
 use std::ffi::OsString;
 use std::path::PathBuf;
@@ -32,6 +32,11 @@ pub fn configure(cargo: &mut Command) {
         let inner = std::env::var_os(WRAPPER).filter(|wrapper| !wrapper.is_empty());
         cargo.env(WRAPPER, program).env(INNER, inner.unwrap_or_else(|| NONE.into()));
     }
+}
+
+/// Runs a `cargo build` of one part of the program. During the first build, it says how far that part is.
+pub fn compile(part: &str, cargo: &mut Command) -> Result<()> {
+    if THIS_PROGRAM.get().is_some() { crate::progress::run(part, cargo) } else { run(cargo) }
 }
 
 /// `None` unless cargo started this program in the compiler's place.

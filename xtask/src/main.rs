@@ -20,6 +20,8 @@ mod platforms;
 mod plugins;
 mod prerequisites;
 mod process;
+mod progress;
+mod quick;
 mod run;
 mod selection;
 mod session;
@@ -70,7 +72,7 @@ enum Command {
         #[arg(long)]
         lint: bool,
     },
-    /// Bring this machine to a green suite, real servers and the real window included
+    /// Run the quick suite, and install what it needs. With a package, a filter or --installed, run all default tests that match
     Test(test::Args),
     #[cfg(target_os = "linux")]
     #[command(hide = true)]

@@ -6,8 +6,8 @@ use anyhow::{Result, bail};
 use std::path::Path;
 use std::process::Command;
 
-/// Everything that building and starting the program needs.
-pub fn for_building() -> Result<()> {
+/// Everything that building the command line needs, which includes no web view.
+pub fn for_command_line() -> Result<()> {
     debian::ensure(debian::BUILD)?;
     if cfg!(target_os = "macos") && !crate::process::succeeds(Command::new("xcode-select").arg("-p")) {
         bail!("the compiler of macOS is missing. Run:\n\n    xcode-select --install\n");
@@ -18,6 +18,13 @@ pub fn for_building() -> Result<()> {
         let system = output(Command::new(perl.unwrap_or_else(|| "perl".into())).args(["-e", "print $^O"]));
         check_windows_perl(system.ok().as_deref())?;
     }
+    Ok(())
+}
+
+/// Everything that building and starting the window needs.
+pub fn for_building() -> Result<()> {
+    debian::ensure(&[debian::BUILD, debian::WINDOW].concat())?;
+    for_command_line()?;
     if cfg!(windows) && !windows_has_webview() {
         bail!(
             "the WebView2 runtime is missing (Windows 11 has it, Windows 10 may not). Run:\n\n    \
@@ -40,10 +47,14 @@ fn check_windows_perl(system: Option<&str>) -> Result<()> {
     }
 }
 
-/// Everything that the suite needs on top.
+/// Everything that the default suite needs.
 pub fn for_testing() -> Result<()> {
-    let packages = [debian::BUILD, debian::TEST].concat();
-    debian::ensure(&packages)?;
+    for_quick_suite()?;
+    debian::ensure(debian::OTHER_TESTS)
+}
+
+pub fn for_quick_suite() -> Result<()> {
+    debian::ensure(&[debian::BUILD, debian::WINDOW, debian::QUICK_TESTS].concat())?;
     for_building()?;
     for (program, why) in [("npm", "Node (https://nodejs.org) brings it"), (PYTHON, "https://www.python.org has it")] {
         if !on_path(program) {

@@ -1,6 +1,6 @@
 //! `cargo xtask run`: from a fresh machine to the open window, or to a link for a browser where there is no screen.
 
-use crate::process::{beside, cargo_dev, cargo_target, exit_code, run as execute, step};
+use crate::process::{beside, cargo_dev, cargo_target, exit_code, step};
 use crate::{dist, first_build, plugins, prerequisites, shipped, texts, ui};
 use anyhow::{Context, Result};
 use serde_json::Value;
@@ -72,10 +72,10 @@ fn prepare_window(release: bool) -> Result<PathBuf> {
     prerequisites::for_building()?;
     texts::prepare()?;
     // the window embeds the interface, but the engine and its adapters needn't wait for it
-    let engine = || execute(cargo_dev("build").args(["--package", "adapters", "--lib"]));
+    let engine = || first_build::compile("engine", cargo_dev("build").args(["--package", "adapters", "--lib"]));
     beside(engine, || ui::build(ui::Profile::Quick))?;
     step("program");
-    execute(cargo_dev("build").args(["--package", "sendoff", "--bin", dist::DESKTOP]))?;
+    first_build::compile("window", cargo_dev("build").args(["--package", "sendoff", "--bin", dist::DESKTOP]))?;
     plugins::build_into(&built)?;
     ui::copy_into(&built)?;
     Ok(built.join(program))
@@ -87,7 +87,7 @@ fn prepare_command_line(release: bool) -> Result<PathBuf> {
     if !release && !program.exists() {
         first_build::begin()?;
     }
-    prerequisites::for_building()?;
+    prerequisites::for_command_line()?;
     if release {
         ui::build_beside_engine(
             ui::Profile::Release,

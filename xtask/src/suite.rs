@@ -2,6 +2,7 @@
 
 use crate::isolation::Isolation;
 use crate::process::{beside, note, output, step, target};
+use crate::quick::{Division, Scope};
 use crate::selection::Tests;
 use crate::session::Session;
 use crate::tally::{self, Tally};
@@ -50,6 +51,8 @@ const WITH_FFMPEG: [&str; 5] =
 const LOAD_TEST: &str = "killed";
 /// Some of its tests compare times: little runs beside it any more.
 const LAST: &str = "http";
+/// A quicker program is left out of the table of times.
+const LISTED_TIME: Duration = Duration::from_secs(5);
 /// A program that says nothing for so long hangs, and is ended: no test takes half of it.
 const SILENCE: Duration = Duration::from_secs(900);
 
@@ -86,6 +89,10 @@ pub struct Program {
     is_unit_tests: bool,
     /// The tests to run, unless it is all.
     only: Option<Vec<String>>,
+    /// The default tests to skip, if `only` names none.
+    skip: Vec<String>,
+    /// How many tests are left to `--rest`.
+    left_to_rest: usize,
     /// How many tests are left to the full suite.
     left_out: usize,
     /// Whether those are the [`TIMED`] ones.
@@ -102,34 +109,50 @@ pub fn programs(cargo_test: &mut Command, selection: &[&str]) -> Result<Vec<Prog
     output(cargo_test.stderr(Stdio::inherit()))?.lines().filter_map(|line| program(line).transpose()).collect()
 }
 
-/// Narrows each program to the tests of the default or the full suite. The [`TIMED`] ones become a program of their own.
+/// Narrows each program to the tests of the scope. The [`TIMED`] ones become a program of their own.
 ///
 /// `args` are the user's arguments for the programs. If they choose only full-only tests, these run.
-pub fn select(programs: Vec<Program>, args: &[String], full: bool) -> Result<Vec<Program>> {
+pub fn select(programs: Vec<Program>, args: &[String], scope: Scope) -> Result<Vec<Program>> {
     let has_all = args.is_empty() && FIRST.iter().all(|name| programs.iter().any(|program| program.name == *name));
     let listed = programs.iter().map(|program| Tests::of(&program.executable, args)).collect::<Result<Vec<_>>>()?;
-    let full = full || !args.is_empty() && listed.iter().all(|tests| tests.default.is_empty());
+    let full = scope == Scope::Full || !args.is_empty() && listed.iter().all(|tests| tests.default.is_empty());
     let is_known = |name: &&str| {
         listed.iter().flat_map(|tests| tests.default.iter().chain(&tests.full_only)).any(|test| test.starts_with(name))
     };
     if has_all && let Some(name) = TIMED.into_iter().find(|name| !is_known(name)) {
         bail!("no test's name starts with {name}: update TIMED in xtask/src/suite.rs");
     }
+    let division = Division::read()?;
+    // other systems lack some tests
+    if scope == Scope::Quick && cfg!(target_os = "linux") {
+        let mut all = Vec::new();
+        for (program, tests) in programs.iter().zip(&listed) {
+            all.extend(tests.default.iter().map(|test| (program.name.as_str(), test.as_str())));
+        }
+        division.check(&all)?;
+    }
     let mut selected = Vec::new();
     for (program, Tests { default: mut tests, full_only: mut left_out }) in programs.into_iter().zip(listed) {
+        let mut others: Vec<_> = tests.extract_if(.., |test| !division.includes(scope, &program.name, test)).collect();
+        let left_to_rest = if scope == Scope::Quick { others.len() } else { 0 };
         let adds_marked = full && !left_out.is_empty();
         if full {
             tests.append(&mut left_out);
         }
         let (timed, tests): (Vec<_>, Vec<_>) =
             tests.into_iter().partition(|test| TIMED.iter().any(|name| test.starts_with(name)));
-        let is_narrowed = adds_marked || !timed.is_empty();
+        others.extend_from_slice(&timed);
         if !timed.is_empty() {
             selected.push(Program { only: Some(timed), is_timed: true, ..program.clone() });
         }
         // hundreds of names would be too long for a command line on Windows
-        let only = (is_narrowed || program.name == WINDOW).then_some(tests);
-        selected.push(Program { only, left_out: left_out.len(), ..program });
+        let is_shorter_to_skip = others.is_empty() || (args.is_empty() && others.len() < tests.len());
+        let program = Program { left_to_rest, left_out: left_out.len(), ..program };
+        selected.push(if is_shorter_to_skip && !adds_marked && program.name != WINDOW {
+            Program { skip: others, ..program }
+        } else {
+            Program { only: Some(tests), ..program }
+        });
     }
     Ok(selected)
 }
@@ -197,6 +220,8 @@ fn program(message: &str) -> Result<Option<Program>> {
         folder: folder.to_path_buf(),
         is_unit_tests,
         only: None,
+        skip: Vec::new(),
+        left_to_rest: 0,
         left_out: 0,
         is_timed: false,
         engine: None,
@@ -261,7 +286,9 @@ fn report_times(finished: &mut [Finished], total: Duration) -> Result<()> {
         note(&format!("{:>7.1} {cpu:>7}  {name}", took.as_secs_f32()));
     };
     for Finished { name, took, cpu_s, threads, tally, .. } in &*finished {
-        row(*took, *cpu_s, name);
+        if *took >= LISTED_TIME {
+            row(*took, *cpu_s, name);
+        }
         tests.extend(tally.times(*threads).map(|(test, seconds)| (seconds, format!("{seconds:.2}\t{name}\t{test}\n"))));
     }
     row(total, finished.iter().map(|program| program.cpu_s).sum(), "total");
@@ -325,6 +352,8 @@ impl Program {
             // without any name, the harness would run all tests
             let exact = command.get_args().all(|arg| arg != "--exact").then_some("--exact");
             command.arg("--include-ignored").args(exact).args(only).args(only.is_empty().then_some("none"));
+        } else if !self.skip.is_empty() {
+            command.arg("--exact").args(self.skip.iter().flat_map(|test| ["--skip", test]));
         }
         let mut child =
             command.stdout(Stdio::piped()).spawn().with_context(|| format!("could not start {}", self.name))?;
@@ -357,7 +386,8 @@ impl Program {
         if !status.success() {
             tally.note_failure();
         }
-        tally.note_left_out(self.left_out);
+        tally.note_left_out(self.left_to_rest, "slower tests, which `cargo xtask test --rest` runs");
+        tally.note_left_out(self.left_out, "the longest tests, which `cargo xtask test --full` runs");
         let name =
             self.engine.map_or_else(|| self.name.clone(), |engine| format!("{} ({})", self.name, engine.variable().1));
         let failed = (!status.success()).then(|| Failed { name: name.clone(), report });

@@ -48,8 +48,8 @@ impl Tally {
     }
 
     /// Counts tests that the program wasn't asked to run. Call it after the program's last line.
-    pub fn note_left_out(&mut self, count: usize) {
-        self.skipped.extend(std::iter::repeat_n("runs only with --full".to_owned(), count));
+    pub fn note_left_out(&mut self, count: usize, reason: &str) {
+        self.skipped.extend(std::iter::repeat_n(reason.to_owned(), count));
     }
 
     /// A program that crashes or hangs prints no result.

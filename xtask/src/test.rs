@@ -3,6 +3,7 @@
 //! The tests in `tests/` drive the built programs, the real window and real servers. They find them by the variables set here.
 
 use crate::process::{beside, cargo, cargo_dev, cargo_target, note, run as execute, step};
+use crate::quick::Scope;
 use crate::suite::Engine;
 use crate::{counterparts, dist, plugins, prerequisites, suite, ui};
 use anyhow::{Result, ensure};
@@ -39,6 +40,9 @@ pub struct Args {
     /// Only the package's unit tests
     #[arg(long, requires = "package", conflicts_with = "test")]
     lib: bool,
+    /// Run the default tests that the quick suite leaves out
+    #[arg(long, conflicts_with = "full")]
+    rest: bool,
     /// Run the long forms too, and use the interface as it is shipped
     #[arg(long)]
     full: bool,
@@ -61,7 +65,7 @@ pub struct Args {
 impl Args {
     /// The default suite, built but not run.
     pub fn build_only() -> Self {
-        Self { no_run: true, ..Self::default() }
+        Self { rest: true, no_run: true, ..Self::default() }
     }
 
     /// The test that writes this version's folder in `tests/released`.
@@ -69,6 +73,24 @@ impl Args {
         let (package, test) = (Some("testkit".into()), Some("released".into()));
         let (filter, args) = (Some("this_versions_fixtures".into()), vec!["--ignored".into()]);
         Self { package, test, installed, filter, args, ..Self::default() }
+    }
+
+    /// The filter and the other arguments of the test programs.
+    fn given(&self) -> Vec<String> {
+        self.filter.iter().chain(&self.args).cloned().collect()
+    }
+
+    fn scope(&self) -> Scope {
+        let is_narrowed = self.package.is_some() || !self.given().is_empty();
+        if self.full {
+            Scope::Full
+        } else if self.rest {
+            Scope::Rest
+        } else if is_narrowed || self.installed.is_some() || self.engine.is_some() {
+            Scope::Default
+        } else {
+            Scope::Quick
+        }
     }
 
     fn covers(&self, packages: &[&str]) -> bool {
@@ -107,7 +129,10 @@ pub fn run(args: &Args) -> Result<()> {
         ensure!(folder.join(&needed).is_file(), "{needed} is not installed in {}", folder.display());
     }
     let needs_system = args.covers(NEED_SYSTEM);
-    if needs_system {
+    let scope = args.scope();
+    if scope == Scope::Quick {
+        prerequisites::for_quick_suite()?;
+    } else if needs_system {
         prerequisites::for_testing()?;
     }
     // the servers download while the compiler works
@@ -115,7 +140,7 @@ pub fn run(args: &Args) -> Result<()> {
     if args.covers(NEED_SERVERS) && !with_servers {
         note("the test servers aren't set up for Windows, so the tests that need one are skipped");
     }
-    let install = || if with_servers { install_servers(args.full) } else { Ok(Vec::new()) };
+    let install = || if with_servers { install_servers(scope) } else { Ok(Vec::new()) };
     let (servers, mut programs) = beside(install, || build(args))?;
     if args.lib {
         programs.retain(suite::Program::is_unit_tests);
@@ -148,9 +173,9 @@ pub fn run(args: &Args) -> Result<()> {
         // the default suite gives the same result every time; the full one tries new cases
         variables.push((PROPTEST_SEED, "1".into()));
     }
-    let given: Vec<String> = args.filter.iter().chain(&args.args).cloned().collect();
+    let given = args.given();
     if !given.iter().any(|arg| ["--ignored", "--include-ignored", "--list"].contains(&arg.as_str())) {
-        programs = suite::select(programs, &given, args.full)?;
+        programs = suite::select(programs, &given, scope)?;
         if args.full {
             let again = suite::with_other_ffmpeg(&programs, counterparts::ffmpeg::install)?;
             programs.extend(again);
@@ -169,9 +194,12 @@ pub fn run(args: &Args) -> Result<()> {
 }
 
 /// Returns the variables by which the tests find some of them.
-fn install_servers(full: bool) -> Result<Vec<(&'static str, PathBuf)>> {
-    counterparts::install()?;
-    if !full {
+fn install_servers(scope: Scope) -> Result<Vec<(&'static str, PathBuf)>> {
+    match scope {
+        Scope::Quick => counterparts::install_quick()?,
+        Scope::Rest | Scope::Default | Scope::Full => counterparts::install()?,
+    }
+    if scope != Scope::Full {
         return Ok(Vec::new());
     }
     counterparts::install_dbusmock()?;

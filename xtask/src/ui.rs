@@ -4,8 +4,9 @@
 //! installed) writes its JavaScript, and `target/ui-dist` receives both together with `ui/index.html`, the style sheets that it
 //! names as one, and `ui/assets/`. Files that did not change keep their time, so that cargo embeds them again only when it must.
 
+use crate::first_build::compile;
 use crate::prerequisites::rust_target;
-use crate::process::{beside, cargo, cargo_target, note, root, run, step, target};
+use crate::process::{beside, cargo, cargo_target, note, root, step, target};
 use crate::texts;
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use std::collections::BTreeMap;
@@ -69,7 +70,8 @@ pub fn dist() -> PathBuf {
 /// core busy for minutes. The window's executable must come afterwards, because it embeds the interface.
 pub fn build_beside_engine(profile: Profile, cargo_build: &mut Command) -> Result<()> {
     prepare_texts(profile)?;
-    beside(|| run(cargo_build.args(["--package", "sendoff-cli", "--bin", "sendoff"])), || build(profile)).map(drop)
+    cargo_build.args(["--package", "sendoff-cli", "--bin", "sendoff"]);
+    beside(|| compile("engine", cargo_build), || build(profile)).map(drop)
 }
 
 fn prepare_texts(profile: Profile) -> Result<()> {
@@ -92,7 +94,8 @@ pub fn build(profile: Profile) -> Result<()> {
     rust_target(WASM_TARGET)?;
     step(&format!("interface: WASM ({})", profile.cargo_name()));
     let mut build = if profile == Profile::Release { crate::shipped::cargo()? } else { cargo() };
-    run(build.args(["build", "--package", PACKAGE, "--target", WASM_TARGET, "--profile", profile.cargo_name()]))?;
+    build.args(["build", "--package", PACKAGE, "--target", WASM_TARGET, "--profile", profile.cargo_name()]);
+    compile("interface", &mut build)?;
     let wasm = cargo_target()?.join(WASM_TARGET).join(profile.folder()).join(format!("{PACKAGE}.wasm"));
 
     let glue = target().join("ui-bindgen");

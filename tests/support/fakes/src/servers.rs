@@ -143,7 +143,7 @@ pub fn counterparts() -> Option<PathBuf> {
 pub fn installed(path: &str) -> Option<PathBuf> {
     let found = counterparts()?.join(path);
     if !found.exists() {
-        suite::missing(format_args!("{path} is not installed: cargo xtask test"));
+        suite::missing(format_args!("{path} is not installed: cargo xtask prepare"));
     }
     found.exists().then_some(found)
 }

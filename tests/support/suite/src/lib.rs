@@ -54,7 +54,8 @@ pub fn data(path: &str) -> Option<PathBuf> {
     let given = std::env::var_os("SENDOFF_CONFORMANCE_DATA").map(PathBuf::from);
     let found = given.or(pinned).unwrap_or_else(|| root.join("../shared/data")).join(path);
     if !found.exists() {
-        missing(format_args!("the conformance data has no {path}: run `cargo xtask data`"));
+        eprintln!("the conformance data has no {path}");
+        missing("tests on third-party conformance data, which `cargo xtask data` downloads");
         return None;
     }
     Some(found)

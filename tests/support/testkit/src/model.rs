@@ -25,7 +25,7 @@ pub fn real() -> Option<(PathBuf, PathBuf)> {
     if program.exists() && model.exists() {
         return Some((program, model));
     }
-    suite::missing("llama-server isn't installed. `cargo xtask test` installs it if micromamba is on the path");
+    suite::missing("llama-server isn't installed. `cargo xtask prepare` installs it if micromamba is on the path");
     None
 }
 
