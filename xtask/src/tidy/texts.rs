@@ -19,9 +19,15 @@ const BANNED: [&str; 12] = [
 ];
 const GERMAN_LETTERS: [char; 8] = ['ä', 'ö', 'ü', 'Ä', 'Ö', 'Ü', 'ß', '„'];
 
-/// Not the interface: the list of languages, the sample's content and tools.
-const EXEMPT: [&str; 5] =
-    ["crates/model/locale/", "crates/app/engine-sample/src/", "tests/support/sim/", "tests/support/testkit/", "xtask/"];
+/// Not the interface: the list of languages, a stored format, the sample's content and tools.
+const EXEMPT: [&str; 6] = [
+    "crates/model/locale/",
+    "crates/app/engine-core/src/unsent/stored.rs",
+    "crates/app/engine-sample/src/",
+    "tests/support/sim/",
+    "tests/support/testkit/",
+    "xtask/",
+];
 /// These recognise German in what users write or import.
 const READS_GERMAN: &[&str] = &[
     "crates/lib/assistant/src/",
