@@ -13,7 +13,7 @@ use domain::document::audience::Audience;
 use domain::document::campaign::Campaign;
 use domain::document::fact::Fact;
 use domain::document::website::Website;
-use domain::document::{Kind, Typed};
+use domain::document::{Type, Typed};
 use domain::job::plus;
 use domain::post::{Card, Draft};
 use engine_assistant::ai::topics;
@@ -41,7 +41,7 @@ const LINES_MAX: usize = 12;
 
 async fn facts(call: &Call) -> Result<Vec<Typed<Fact>>, ApiError> {
     let Some(persona) = call.persona() else { return Ok(Vec::new()) };
-    let stored = call.engine.store.documents_of(Kind::Fact.wire(), persona).await.map_err(storage)?;
+    let stored = call.engine.store.documents_of(Type::Fact.wire(), persona).await.map_err(storage)?;
     Ok(stored.iter().filter_map(|document| document.read()).collect())
 }
 
