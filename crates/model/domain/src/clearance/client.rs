@@ -167,7 +167,7 @@ impl Subject<'_> {
             || (!self.was_shown_beside(rejection) && rejection.changes_in(self.texts).is_some())
     }
 
-    /// The client saw it as it is now in the same review, where it has an answer of its own.
+    /// The client saw it as it is now in the same review, and could have rejected it there.
     fn was_shown_beside(self, rejection: &Rejection) -> bool {
         let mut entries = self.decisions.entries.iter();
         entries.any(|entry| Some(entry.review) == rejection.source.review() && Some(entry.hash) == self.current.hash)
@@ -188,34 +188,48 @@ impl Subject<'_> {
         }
         let is_rejected_version = rejection.of.is_same(self.current);
         // a corrected version is a near copy of the rejected one, and so are its own copies
-        let is_copy = approval.of.shares_words(self.current) && !self.is_same_post_or_words(rejection);
+        let is_copy = approval.of.shares_words(self.current)
+            && !self.is_same_post_or_words(rejection)
+            && !self.is_closer_to(rejection, &approval.of);
         approval.ends(rejection)
             && (is_exact || is_copy || (!is_rejected_version && self.continues(rejection, &approval.of)))
     }
 
-    /// Whether the post came from a version that was let go, without going back to rejected words that this one had dropped.
+    /// Whether the post came from a version that was let go, without going back to anything rejected that this one had dropped.
     fn continues(self, rejection: &Rejection, freed: &Version) -> bool {
         freed.leads_to(self.post) && !self.is_closer_to(rejection, freed)
     }
 
-    /// Whether the post is more like the rejected version than `freed` was.
+    /// Whether the post is more like the rejected version than `freed` was, in any one of its texts or pictures.
     fn is_closer_to(self, rejection: &Rejection, freed: &Version) -> bool {
-        if rejection.of.shares_words(freed) {
+        let rejected = &rejection.of;
+        if freed.is_same(rejected) || freed.is_same(self.current) {
             return false;
         }
-        if rejection.of.shares_words(self.current) {
+        if rejected.is_same(self.current) {
             return true;
         }
-        if freed.is_same(self.current) || freed.words == self.current.words {
-            return false;
-        }
-        let Some(changes) = rejection.changes_in(self.texts) else { return false };
         // a version whose texts are no longer known may have changed just one word
         if freed.words.is_empty() {
-            return changes == 0;
+            return rejected.shares_words(self.current) || rejection.changes_in(self.texts) == Some(0);
+        }
+        let restores_text = rejected.words.intersection(&self.current.words).any(|text| !freed.words.contains(text));
+        let restores_picture =
+            rejected.pictures.intersection(&self.current.pictures).any(|picture| !freed.pictures.contains(picture));
+        // the rejected text was on several accounts, and only one of them had a correction
+        let drops_correction = self.current.words.is_subset(&rejected.words) && !freed.words.is_subset(&rejected.words);
+        restores_text || restores_picture || drops_correction || self.has_nearer_copy(rejected, freed)
+    }
+
+    fn has_nearer_copy(self, rejected: &Version, freed: &Version) -> bool {
+        if freed.words == self.current.words {
+            return false;
         }
         let earlier_texts: Vec<Searched> = freed.wordings.iter().map(Wording::searched).collect();
-        rejection.changes_in(&earlier_texts).is_none_or(|earlier| changes < earlier)
+        rejected.wordings.iter().any(|wording| {
+            let changes_in = |texts: &[Searched]| texts.iter().filter_map(|text| wording.changes_in(text)).min();
+            changes_in(self.texts).is_some_and(|now| changes_in(&earlier_texts).is_none_or(|earlier| now < earlier))
+        })
     }
 }
 

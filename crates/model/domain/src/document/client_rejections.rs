@@ -43,6 +43,9 @@ pub struct Version {
     /// What its near copies are recognised by. Empty if the texts are short or no longer known.
     #[serde(default)]
     pub(crate) wordings: BTreeSet<Wording>,
+    /// Hashes of its pictures. Empty if they are no longer known.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) pictures: BTreeSet<ContentHash>,
 }
 
 /// How an answer arrived.
@@ -98,7 +101,9 @@ impl Version {
     fn of_draft(post: PostId, draft: &Draft) -> Self {
         let words = contents(draft).into_iter().flat_map(fingerprints).collect();
         let wordings = contents(draft).into_iter().filter_map(|content| Wording::of(&content.words())).collect();
-        Self { post, place: None, hash: ShownPost::hash_of(draft), words, wordings }
+        let files = contents(draft).into_iter().flat_map(Content::pictures);
+        let pictures = files.map(|file| ContentHash::of_request(file.bytes())).collect();
+        Self { post, place: None, hash: ShownPost::hash_of(draft), words, wordings, pictures }
     }
 
     /// The version that a review showed. The post may have changed since.
@@ -106,7 +111,14 @@ impl Version {
         if self.hash == Some(hash) {
             return self.clone();
         }
-        Self { hash: Some(hash), words: BTreeSet::new(), wordings: BTreeSet::new(), ..self.clone() }
+        Self {
+            post: self.post,
+            place: self.place.clone(),
+            hash: Some(hash),
+            words: BTreeSet::new(),
+            wordings: BTreeSet::new(),
+            pictures: BTreeSet::new(),
+        }
     }
 
     pub(crate) fn is_same(&self, other: &Self) -> bool {

@@ -13,7 +13,7 @@ use domain::edit::{EditChange, NewEdit, revision};
 use domain::id::{DocumentId, PersonaId, PostId, SeriesId};
 use domain::mutation::When;
 use domain::people::PersonaText;
-use domain::post::{Draft, Post, Target};
+use domain::post::{Content, Draft, Image, Post, Target};
 use domain::release::Release;
 use domain::series::Ahead;
 use domain::team::{Personas, Role};
@@ -451,4 +451,69 @@ fn a_similar_post_of_the_same_review_is_free_as_the_client_saw_it() {
     assert_eq!([POST, OTHER_POST].map(|id| obstacle(&mut office, id)), [None, REJECTED]);
     rewrite(&mut office, for_cafe(&format!("{OFFER}. Yum")));
     assert_eq!(obstacle(&mut office, POST), REJECTED);
+}
+
+/// The second account has its own text.
+fn for_two_accounts(first: &str, second: &str) -> Draft {
+    let mut draft = for_cafe(first);
+    draft.targets.push(Target { account: account_id(OTHER_ACCOUNT), variant: Some(Content::text(second)) });
+    draft
+}
+
+/// The client rejected one version of the post, and then approved the other.
+fn after_correction(mut office: Office, rejected: Draft, approved: Draft) -> Office {
+    rewrite(&mut office, rejected);
+    ask(&mut office, POST, false);
+    rewrite(&mut office, approved);
+    ask(&mut office, POST, true);
+    office
+}
+
+#[test]
+fn a_text_that_was_never_changed_does_not_hide_the_return_of_another() {
+    const KEPT: &str = "Our terrace opens again on the first of May";
+    let mut office =
+        after_correction(agency(), for_two_accounts(OFFER, KEPT), for_two_accounts("Cakes cost less", KEPT));
+    for (draft, expected) in [
+        (for_two_accounts("Cakes cost a little less", KEPT), None),
+        (for_cafe(OFFER), REJECTED),
+        (for_two_accounts(&format!("{OFFER}. Yum"), KEPT), REJECTED),
+    ] {
+        rewrite(&mut office, draft);
+        assert_eq!(obstacle(&mut office, POST), expected);
+    }
+}
+
+#[test]
+fn a_post_is_stopped_when_it_loses_one_accounts_correction() {
+    let mut office =
+        after_correction(agency(), for_two_accounts(OFFER, OFFER), for_two_accounts("Cakes cost less", OFFER));
+    rewrite(&mut office, for_cafe(OFFER));
+    assert_eq!(obstacle(&mut office, POST), REJECTED);
+}
+
+#[test]
+fn a_copy_of_the_correction_cannot_carry_the_rejected_text_on_another_account() {
+    let mut office = after_correction(agency(), for_cafe(OFFER), for_cafe("Cakes cost less"));
+    let draft = for_two_accounts(&format!("{OFFER}. Yum"), "Cakes cost less");
+    office.done(DAN, &Mutation::CreatePost { post: OTHER_POST, draft });
+    let when = when("2026-12-03T09:00:00");
+    office.done(DAN, &Mutation::SchedulePost { post: OTHER_POST, read: 1, seen: None, when, keys: KEYS });
+    assert_eq!(obstacle(&mut office, OTHER_POST), REJECTED);
+}
+
+#[test]
+fn a_post_is_stopped_when_its_rejected_picture_returns() {
+    let showing = |file, text: &str| {
+        let mut draft = for_cafe(text);
+        draft.base.parts[0].images.push(Image { media: media(file).id, alt: "A cake".to_owned() });
+        draft
+    };
+    let mut office = agency();
+    office.done(DAN, &Mutation::ImportMedia { media: vec![media(1), media(2)] });
+    let mut office = after_correction(office, showing(1, OFFER), showing(2, OFFER));
+    for (file, expected) in [(2, None), (1, REJECTED)] {
+        rewrite(&mut office, showing(file, &format!("{OFFER}. Yum")));
+        assert_eq!(obstacle(&mut office, POST), expected);
+    }
 }

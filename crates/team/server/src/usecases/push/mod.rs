@@ -58,7 +58,7 @@ pub(crate) struct Notification {
     pub url: String,
     /// It replaces an earlier notification with the same tag.
     pub tag: String,
-    /// Only the server reads it.
+    /// For the server's last check before sending. The service worker ignores it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reminder: Option<Reminder>,
 }
