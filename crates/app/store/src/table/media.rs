@@ -113,32 +113,11 @@ impl Store {
 #[cfg(test)]
 mod tests {
     use domain::Record;
-    use domain::media::{Fit, MadeFrom, MediaType};
+    use domain::media::{Fit, MadeFrom};
     use domain::post::{Image, Post};
 
     use super::*;
-    use crate::tests::{Laptop, now, post};
-
-    fn image(content: &[u8]) -> Media {
-        Media {
-            id: MediaId::of(content),
-            kind: MediaType::Jpeg,
-            width: 1_600,
-            height: 1_200,
-            bytes: u64::MAX,
-            frames: 1,
-            video: None,
-            metadata: false,
-            name: "../loaf.jpg".to_owned(),
-            alt: String::new(),
-            folder: String::new(),
-            tags: Vec::new(),
-            deleted: false,
-            made_from: None,
-            created_at: now(),
-            owners: Default::default(),
-        }
-    }
+    use crate::tests::{Laptop, image, post};
 
     #[tokio::test]
     async fn images_come_in_the_order_asked_for() {

@@ -17,8 +17,9 @@ use std::path::{Path, PathBuf};
 
 use domain::account::{Account, Health, Limits, Profile, SignIn};
 use domain::hash::ContentHash;
-use domain::id::{AccountId, PersonId, PersonaId, PostId};
+use domain::id::{AccountId, MediaId, PersonId, PersonaId, PostId};
 use domain::job::{Job, JobPart, Plan};
+use domain::media::{Media, MediaType};
 use domain::network::Network;
 use domain::people::{Persona, PersonaText};
 use domain::post::{Content, Draft, Post, PostStatus, Target};
@@ -146,6 +147,27 @@ pub(crate) fn persona(n: u128, name: &str) -> Persona {
         deleted: false,
         created_at: now(),
         updated_at: now(),
+    }
+}
+
+pub(crate) fn image(content: &[u8]) -> Media {
+    Media {
+        id: MediaId::of(content),
+        kind: MediaType::Jpeg,
+        width: 1_600,
+        height: 1_200,
+        bytes: u64::MAX,
+        frames: 1,
+        video: None,
+        metadata: false,
+        name: "../loaf.jpg".to_owned(),
+        alt: String::new(),
+        folder: String::new(),
+        tags: Vec::new(),
+        deleted: false,
+        made_from: None,
+        created_at: now(),
+        owners: Default::default(),
     }
 }
 

@@ -2,7 +2,7 @@ use domain::Key;
 use migrations::{DbErr, MigrationName, MigrationTrait, SchemaManager, async_trait};
 use sea_orm::{ConnectionTrait, DbBackend, Statement};
 
-use super::{Laptop, at, files_of, now, post, post_id};
+use super::{Laptop, at, files_of, image, now, post, post_id};
 use crate::open::migrate::Migrations;
 use crate::time::micros;
 use crate::{OpenError, PostFilter, Store};
@@ -24,12 +24,21 @@ async fn write(store: &Store, number: u128, text: &str) {
     store.execute(Statement::from_sql_and_values(DbBackend::Sqlite, insert, values)).await.unwrap();
 }
 
-/// A profile as the schema before search and deliveries had it, with posts in it.
+/// Writes a file's record in the columns that the first schema had.
+async fn write_file(store: &Store, content: &[u8]) {
+    let insert = "INSERT INTO media (id, kind, width, height, bytes, created_at, data) VALUES (?, '', 1, 1, 1, 1, ?)";
+    let file = image(content);
+    let values = [file.id.to_string().into(), serde_json::to_string(&file).unwrap().into()];
+    store.execute(Statement::from_sql_and_values(DbBackend::Sqlite, insert, values)).await.unwrap();
+}
+
+/// A profile with an earlier schema, two posts and a file.
 async fn older(steps: usize) -> Laptop {
     let laptop = Laptop::new();
     let store = Store::open_with(&laptop.dir(), now(), &first(steps)).await.unwrap();
     write(&store, 1, "Sauerteig über Nacht").await;
     write(&store, 2, "rye").await;
+    write_file(&store, b"loaf").await;
     store.close().await;
     laptop
 }
@@ -49,6 +58,7 @@ async fn an_older_profile_is_backed_up_and_upgraded_with_its_rows() {
         for n in 1..=2 {
             assert!(store.record(Key::Post(post_id(n))).await.unwrap().is_some());
         }
+        assert_eq!(store.library().await.unwrap(), [image(b"loaf")], "from schema {steps}");
         // written before there was an index
         let filter = PostFilter { text: Some("uber nach".to_owned()), ..PostFilter::default() };
         assert_eq!(store.posts_count(&filter).await.unwrap(), 1, "from schema {steps}");
