@@ -10,6 +10,7 @@ mod index;
 mod item;
 mod lines;
 mod list;
+pub mod page_state;
 mod passages;
 mod prices;
 mod questions;

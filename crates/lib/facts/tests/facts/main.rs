@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
 
 mod checking;
+mod page_state;
 mod reading;
 
 use facts::{Index, Source};
