@@ -4,14 +4,14 @@ use std::collections::HashSet;
 
 use crate::dom::{BODY, Dom, Node};
 use crate::words::{self, CONSENT, NEVER};
-use crate::{css, text};
+use crate::{css, page_state, text};
 
 const BANNERS: &str = "cookie* consent* gdpr* cmplz onetrust cky cc_window borlabs";
 /// A site with only one page has these as sections.
 const SMALL_PRINT: &str = "privacy* legal imprint impressum datenschutz*";
 const WIDGETS: &str = "breadcrumb* pagination pager tagcloud tag_cloud tag_list tags share sharing sharedaddy \
     cart_drawer cart_notification minicart mini_cart comments_area comment_respond facets preloader material_icons \
-    material_symbols";
+    material_symbols result_count";
 const DIALOGS: &str = "modal popup lightbox offcanvas drawer toast";
 const PHONES: &str = "mobile sm_none md_none lg_none hidden_desktop hidden_lg visible_xs";
 /// What a click or a timer brings up in the page itself.
@@ -150,6 +150,7 @@ fn is_furniture(dom: &Dom, at: usize, node: &Node) -> bool {
         _ if node.get("aria-hidden") == "true" && (1..15).contains(&node.letters) && !node.is_inline() => {
             !has_value() && !has_content(dom, at) && !dom.ancestors(at).any(|(_, node)| node.heading_level().is_some())
         }
+        _ if page_state::is_bar(dom, at, node) => false,
         // messages that a script fills in or shows
         _ if ["alert", "status"].contains(&node.get("role")) && node.letters < 150 => !has_value(),
         _ if node.style.get("position") == "fixed" && node.letters > 0 => !has_title() && !has_value(),

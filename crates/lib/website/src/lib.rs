@@ -3,9 +3,11 @@
 //! A page is untrusted input. Every text that comes out is bounded plain text, and every URL is `http` or `https`, but for a
 //! logo that is drawn in the page. The caller does the requests: this crate does no I/O.
 
+pub mod choice;
 mod clutter;
 pub mod colours;
 mod compat;
+pub mod corrections;
 mod css;
 mod dom;
 mod fonts;
@@ -15,6 +17,7 @@ pub mod logo;
 pub mod looks;
 mod name;
 mod page;
+pub mod page_state;
 pub mod picture;
 pub mod profile;
 mod robots;

@@ -6,10 +6,11 @@ use percent_encoding::percent_decode_str;
 use url::{Host, Url};
 
 use crate::Page;
+use crate::choice::Place;
 use crate::dom::Dom;
 use crate::words::{self, ABOUT, CONTACT, EVENTS, GALLERY, NEVER, NEVER_ALONE, NEWS, OFFER, PRICES};
 
-const LINKS_MAX: usize = 500;
+pub(crate) const LINKS_MAX: usize = 500;
 const LANGUAGES: &str =
     "ar bg ca cs da de el en es et eu fi fr gl he hr hu it ja ko lt lv nb nl no pl pt ro ru sk sl sr sv th tr uk vi zh";
 const PAGE_EXTENSIONS: &[&str] = &["", "html", "htm", "php", "asp", "aspx", "shtml", "jsp"];
@@ -149,14 +150,16 @@ pub(crate) fn subject(spaced: &str) -> Option<Subject> {
 }
 
 /// The links of `pages` that weren't `tried`, the best first: one for each subject, then the second of each, and so on.
+/// Within a subject, the menu's links come first and the footer's last.
 ///
 /// The first page is the home page. Pages must be on its site, while a PDF may be on a file host.
 pub fn worth_reading(pages: &[Page], tried: &[Url]) -> Vec<Link> {
     let Some(home) = pages.first() else { return Vec::new() };
     let (folder, language) = (folder(home), primary(&home.language));
     let mut seen: HashSet<String> = tried.iter().chain(pages.iter().map(|page| &page.url)).map(identity).collect();
-    let mut links: Vec<&Link> = pages.iter().flat_map(|page| &page.links).collect();
-    links.retain(|link| match (link.is_pdf, is_same_site(&link.url, &home.url)) {
+    let mut links: Vec<(&Link, Place)> =
+        pages.iter().flat_map(|page| page.links.iter().map(|link| (link, page.place_of(link)))).collect();
+    links.retain(|(link, _)| match (link.is_pdf, is_same_site(&link.url, &home.url)) {
         (true, is_own) => {
             matches!(link.subject, Subject::Offer | Subject::Events) || (is_own && link.subject == Subject::Other)
         }
@@ -165,11 +168,12 @@ pub fn worth_reading(pages: &[Page], tried: &[Url]) -> Vec<Link> {
         }
     });
     // a page that two links lead to has the better one's subject
-    links.sort_by_cached_key(|link| {
+    links.sort_by_cached_key(|(link, place)| {
         let has_prices = words::has(&words::spaced(&format!("{} {}", link.text, file_name(&link.url))), PRICES);
-        (link.subject, !has_prices, link.url.path().trim_end_matches('/').matches('/').count())
+        (link.subject, !has_prices, *place, link.url.path().trim_end_matches('/').matches('/').count())
     });
-    links.retain(|link| seen.insert(identity(&link.url)));
+    let links: Vec<&Link> =
+        links.into_iter().map(|(link, _)| link).filter(|link| seen.insert(identity(&link.url))).collect();
     let mut ranked: Vec<(usize, &Link)> = Vec::new();
     for group in links.chunk_by(|one, other| one.subject == other.subject) {
         // prices are often spread over several pages

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use serde_json::Value;
 use url::Url;
 
+use crate::choice::{self, Place};
 use crate::colours::Palette;
 use crate::css::{self, Sheet};
 use crate::dom::Dom;
@@ -13,6 +14,7 @@ use crate::fonts::Fonts;
 use crate::images::{self, Image};
 use crate::links::{self, Link, resolve};
 use crate::looks::Typeface;
+use crate::page_state::{CartButtons, Signs};
 use crate::text::{self, Section};
 use crate::{clutter, colours, logo, name, topics, words};
 
@@ -56,6 +58,8 @@ pub struct Page {
     pub(crate) first_heading: String,
     pub(crate) headings: Vec<topics::Heading>,
     pub(crate) links: Vec<Link>,
+    places: HashMap<Url, Place>,
+    pub(crate) signs: Signs,
     pub(crate) photos: Vec<Image>,
     /// What it offers for the previews of links, which is often a banner with text.
     pub(crate) preview: Option<Image>,
@@ -76,6 +80,7 @@ impl Page {
             dom.named("base").find_map(|(_, node)| resolve(node.get("href"), Some(url))).unwrap_or_else(|| url.clone());
         let all_style_sheets = apply_styles(&mut dom, &base, sheets);
         let links = links::read(&dom, &base);
+        let places = choice::places(&dom, &base);
         let linked = |relation: &'static str| {
             let has_relation =
                 move |rel: &str| rel.split_whitespace().any(|one| one.to_ascii_lowercase().starts_with(relation));
@@ -92,7 +97,7 @@ impl Page {
         let scripts = || dom.named("script").map(|(at, node)| (at, node.get("type").contains("ld+json")));
         // line breaks in strings are a common mistake
         let parsed = |at| serde_json::from_str(&dom.source(at).replace(['\n', '\r', '\t'], " ")).ok();
-        let json_ld = scripts().filter(|(_, is_data)| *is_data).filter_map(|(at, _)| parsed(at)).collect();
+        let json_ld: Vec<Value> = scripts().filter(|(_, is_data)| *is_data).filter_map(|(at, _)| parsed(at)).collect();
         let has_scripts = scripts().any(|(_, is_data)| !is_data);
         let inline = dom.all().map(|(_, node)| node.get("style").to_owned()).filter(|style| !style.is_empty());
         let css = dom.named("style").map(|(at, _)| dom.source(at)).chain(inline).collect::<Vec<_>>().join(";");
@@ -100,6 +105,7 @@ impl Page {
         let (logos, names, palette) = (logo::read(&dom, &base), name::Clues::read(&dom, &base), Palette::read(&dom));
         let fonts = Fonts::read(&dom);
         let typeface = Typeface::read(&dom);
+        let cart_buttons = CartButtons::read(&dom);
         clutter::hide_furniture(&mut dom);
         let (lines, margins) = (text::read(&dom), clutter::margins(&dom));
         let sections = text::sections(&dom, &lines);
@@ -127,6 +133,7 @@ impl Page {
             description: meta(&dom, &["description", "og:description"]),
             first_heading: dom.named("h1").next().map(|(at, _)| dom.text(dom.span(at), 100)).unwrap_or_default(),
             headings: topics::headings(&dom, &margins),
+            signs: Signs::read(&dom, &lines, &cart_buttons, &json_ld, &base, url),
             html,
             all_style_sheets,
             sections,
@@ -141,6 +148,7 @@ impl Page {
             has_scripts,
             json_ld,
             links,
+            places,
             photos,
             preview,
             logos,
@@ -151,6 +159,11 @@ impl Page {
     /// Whether its URL says that it lists products, services or prices.
     pub fn is_offer(&self) -> bool {
         links::subject(&words::spaced(&links::file_name(&self.url))) == Some(links::Subject::Offer)
+    }
+
+    /// Where it has one of its links.
+    pub(crate) fn place_of(&self, link: &Link) -> Place {
+        self.places.get(&link.url).copied().unwrap_or(Place::Content)
     }
 
     /// Before what other pages have too was dropped.
@@ -193,7 +206,7 @@ fn apply_styles(dom: &mut Dom, base: &Url, loaded: &HashMap<&Url, Sheet>) -> Vec
 }
 
 /// The content of the first of these `<meta>` elements that has any.
-fn meta(dom: &Dom, names: &[&str]) -> String {
+pub(crate) fn meta(dom: &Dom, names: &[&str]) -> String {
     let content = |name: &&str| {
         let tags = dom.named("meta").map(|(_, node)| node);
         let mut named = tags.filter(|node| {

@@ -1,5 +1,8 @@
 //! Who the business is, from all of its pages. The first page is always the home page.
 
+use facts::page_state::PageState;
+use jiff::civil::Date;
+
 #[expect(deprecated, reason = "it was released")]
 pub use crate::compat::{logos, own_text};
 use crate::links::Subject;
@@ -7,7 +10,7 @@ use crate::name::parts;
 use crate::structured::Business;
 use crate::topics::without_shouting;
 use crate::words::{self, HOME};
-use crate::{Page, links, text};
+use crate::{Page, links, page_state, text};
 
 const NAME_MAX: usize = 80;
 const DESCRIPTION_MAX: usize = 400;
@@ -19,16 +22,33 @@ pub fn name(pages: &[Page], business: &Business) -> String {
 
 /// What the home page says to search engines, or else its first paragraph.
 pub fn description(home: &Page, business: &Business) -> String {
-    let declared = [&home.description, &business.description].into_iter().find(|text| is_prose(text));
-    declared.map_or_else(|| first_paragraph(&home.text), |text| shortened(text))
+    declared(home, business).unwrap_or_else(|| first_paragraph(&home.text))
 }
 
-/// As [`description`], or else the first paragraph of the page about the business. The first page is the home page.
+/// As [`description`], but never a teaser. The first page is the home page.
+///
+/// A paragraph below one of its subheadings may be about anything, so the page about the business comes before that.
 pub fn description_of_site(pages: &[Page], business: &Business) -> String {
-    let is_about = |page: &&Page| links::subject(&words::spaced(&links::file_name(&page.url))) == Some(Subject::About);
-    let about = pages.iter().filter(is_about).map(|page| first_paragraph(&page.text));
-    let home = pages.first().map(|home| description(home, business));
-    home.into_iter().chain(about).find(|text| !text.is_empty()).unwrap_or_default()
+    let Some(home) = pages.first() else { return String::new() };
+    if let Some(declared) = declared(home, business) {
+        return declared;
+    }
+    // whatever day a preview shows, it doesn't describe the business
+    let state = page_state::of_pages(pages, Date::MAX).into_iter().next().unwrap_or_default();
+    let text = PageState::own_words(&state.mark(&home.text));
+    let own = first_paragraph(&text);
+    let above = text.lines().take_while(|line| shortened(line) != own);
+    let heading = above.filter_map(|line| line.strip_prefix("# ")).last();
+    let is_about = |words: &str| links::subject(&words::spaced(words)) == Some(Subject::About);
+    let is_introduction = heading.is_none_or(|heading| heading == home.first_heading || is_about(heading))
+        || own.contains(&name(pages, business));
+    let about = pages.iter().filter(|page| is_about(&links::file_name(&page.url)));
+    let about = about.map(|page| first_paragraph(&page.text)).find(|text| !text.is_empty());
+    about.filter(|_| own.is_empty() || !is_introduction).unwrap_or(own)
+}
+
+fn declared(home: &Page, business: &Business) -> Option<String> {
+    [&home.description, &business.description].into_iter().find(|text| is_prose(text)).map(|text| shortened(text))
 }
 
 pub fn first_paragraph(text: &str) -> String {

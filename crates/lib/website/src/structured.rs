@@ -136,6 +136,43 @@ pub(crate) fn types(blocks: &[Value]) -> Vec<&str> {
     objects.filter_map(|object| object.get("@type")).flat_map(each).filter_map(Value::as_str).collect()
 }
 
+/// Whether something can be bought.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Availability {
+    InStock,
+    SoldOut,
+}
+
+impl Availability {
+    /// Of schema.org's or Open Graph's value. `None` if it is empty.
+    pub fn of(value: &str) -> Option<Self> {
+        let term = value.rsplit('/').next()?.to_ascii_lowercase().replace([' ', '_'], "");
+        match term.as_str() {
+            "" => None,
+            "outofstock" | "soldout" | "discontinued" | "oos" => Some(Self::SoldOut),
+            _ => Some(Self::InStock),
+        }
+    }
+}
+
+/// The names of the products and events whose offers tell it. One that is sold out has no offer left.
+pub(crate) fn availability(blocks: &[Value]) -> Vec<(String, Availability)> {
+    let graph = Graph::new(blocks);
+    let offered = graph.objects.iter().filter_map(|object| {
+        let offers = graph.values(object, "offers").into_iter();
+        let states = offers.filter_map(|offer| Availability::of(offer.get("availability")?.as_str()?));
+        let best = states.min_by_key(|state| *state == Availability::SoldOut)?;
+        Some((graph.text(object, &["name"]), best))
+    });
+    offered.filter(|(name, _)| !name.is_empty()).take(ITEMS_MAX).collect()
+}
+
+/// The first time of publication that is given. Empty if there is none.
+pub(crate) fn published(blocks: &[Value]) -> String {
+    let graph = Graph::new(blocks);
+    first(graph.objects.iter().map(|object| graph.text(object, &["datePublished"])))
+}
+
 fn each(value: &Value) -> &[Value] {
     value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice)
 }

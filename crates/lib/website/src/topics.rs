@@ -59,9 +59,11 @@ pub fn of_pages(pages: &[Page], declared: &[String], name: &str) -> Vec<String> 
 /// The headings of a plain text: short lines that start with `#`, or that a longer line follows.
 pub fn of_text(text: &str, name: &str) -> Vec<String> {
     let lines: Vec<&str> = text.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
+    // the marks of a page's state are in square brackets
     let headings = lines
         .iter()
         .zip(lines.iter().skip(1))
+        .filter(|(line, _)| !line.trim_start_matches("# ").starts_with('['))
         .filter(|(line, next)| line.starts_with('#') || next.len() > line.len() + 10);
     distinct(headings.filter_map(|(line, _)| topic(line, name)))
 }

@@ -31,6 +31,8 @@ pub(crate) const NO_DESCRIPTION: &str = include_str!("../words/no-description.tx
 pub(crate) const REVIEWS: &str = include_str!("../words/reviews.txt");
 /// What tells a visitor how to use the page.
 pub(crate) const CONTROLS: &str = include_str!("../words/controls.txt");
+/// The whole text of a badge or a button.
+pub(crate) const SOLD_OUT: &str = include_str!("../words/sold-out.txt");
 /// Who made the site.
 pub(crate) const CREDITS: &str = include_str!("../words/credits.txt");
 

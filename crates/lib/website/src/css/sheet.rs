@@ -19,6 +19,8 @@ const KEPT: &[&str] = &[
     "position",
     "clip",
     "left",
+    "margin-left",
+    "margin-right",
     "flex-direction",
     "font-weight",
     "font-size",

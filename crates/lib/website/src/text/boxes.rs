@@ -5,11 +5,15 @@ use std::collections::{HashMap, HashSet};
 use super::sections::scopes;
 use super::{Kind, Line, UNMARKED, boxes, values, within};
 use crate::dom::{BODY, Dom};
+use crate::{links, words};
 
 /// The most lines above a box's heading.
 const ABOVE_MAX: usize = 3;
 /// In characters. A longer heading is a paragraph in large letters.
 const HEADING_MAX: usize = 120;
+/// The most words of a label that names one of several ways.
+const WAY_WORDS: usize = 2;
+const WAYS_MAX: usize = 4;
 const PAGE_HEADERS: &str = "top_bar topbar navbar masthead site_header announcement_bar";
 
 /// Goes by the looks: many titles aren't marked up as headings, and many headings are prices or paragraphs.
@@ -55,6 +59,32 @@ pub(super) fn find_subtitles(dom: &Dom, lines: &mut [Line]) {
         });
         if is_only && shares_box {
             lines.get_mut(second).into_iter().for_each(|line| line.kind = Kind::Text);
+        }
+    }
+}
+
+/// A heading such as "How to store it:" may lead to a few ways with a label each. They mean nothing without it, so they stay
+/// below it as lines.
+pub(super) fn join_ways(dom: &Dom, lines: &mut [Line]) {
+    for (place, end) in scopes(dom, lines) {
+        let Some([lead, ways @ ..]) = lines.get_mut(place..end) else { continue };
+        // "Our services:" leads to subjects of their own
+        let leads_in =
+            lead.is_heading() && lead.text.ends_with(':') && links::subject(&words::spaced(&lead.text)).is_none();
+        let is_way = |pair: &[Line]| match pair {
+            [label, text] => {
+                let is_label = label.is_heading() && !label.is_link && label.text.split(' ').count() <= WAY_WORDS;
+                is_label && text.kind == Kind::Text && text.ends_sentence()
+            }
+            _ => false,
+        };
+        if !leads_in || ways.len() > 2 * WAYS_MAX || !ways.chunks(2).all(is_way) {
+            continue;
+        }
+        for pair in ways.chunks_mut(2) {
+            let [label, text] = pair else { continue };
+            text.text = format!("{}: {}", label.text.trim_end_matches(':'), text.text);
+            label.kind = Kind::Gone;
         }
     }
 }
@@ -112,9 +142,9 @@ pub(super) fn arrange(dom: &Dom, lines: &mut [Line]) {
     for (at, range) in boxes(dom, lines) {
         let mut headings =
             lines.get(range.clone()).unwrap_or_default().iter().take(30).filter(|line| line.is_heading());
-        let is_list = headings.next().is_some_and(|first| {
-            !matches!(first.kind, Kind::Heading(1 | 2)) && headings.any(|other| other.kind == first.kind)
-        });
+        let is_list = headings
+            .next()
+            .is_some_and(|first| first.kind != Kind::Heading(1) && headings.any(|other| other.kind == first.kind));
         let first = lines.get_mut(range.clone()).unwrap_or_default().iter_mut().take(4 * ABOVE_MAX);
         let mut first: Vec<&mut Line> = first.filter(|line| line.kind != Kind::Gone).take(ABOVE_MAX + 1).collect();
         let Some(place) = first.iter().position(|line| line.is_heading()).filter(|place| *place > 0) else { continue };

@@ -11,6 +11,8 @@ use crate::{clutter, css};
 pub(super) const UNREADABLE: &str = "\u{fffc}";
 /// In pixels.
 const LARGE: f32 = 22.0;
+/// In pixels. A margin this wide parts two words.
+const WORD_GAP: f32 = 3.0;
 
 /// What the elements around a text say about it.
 #[derive(Debug, Clone, Copy, Default)]
@@ -98,9 +100,9 @@ impl Reader<'_> {
                 "sup" | "small" => Gap::Raised,
                 _ => Gap::Edge,
             };
-            self.gap = self.gap.max(gap);
+            self.gap = self.gap.max(gap).max(margin(node, "margin-left"));
             self.element(at, node, around);
-            self.gap = self.gap.max(if gap == Gap::Raised { Gap::Edge } else { gap });
+            self.gap = self.gap.max(if gap == Gap::Raised { Gap::Edge } else { gap }).max(margin(node, "margin-right"));
         }
     }
 
@@ -202,6 +204,12 @@ impl Reader<'_> {
             self.lines.push(Line { text: feeds::one_line(&line.text, usize::MAX), ..line });
         }
     }
+}
+
+/// The gap that an inline element's margin makes. A large first letter, or the cents of a price, belong to their neighbour.
+fn margin(node: &Node, side: &str) -> Gap {
+    let is_wide = css::pixels(node.style.get(side)).is_some_and(|width| width >= WORD_GAP);
+    if is_wide && node.letters > 1 && !node.is(&["sup", "small"]) { Gap::Space } else { Gap::None }
 }
 
 /// An email address or a URL doesn't count.

@@ -75,7 +75,15 @@ impl Line {
 /// The lines of a page from which the clutter was removed.
 pub(crate) fn read(dom: &Dom) -> Vec<Line> {
     let mut lines = lines::read(dom);
-    for step in [tidy::lines, quotes::join, boxes::find_headings, boxes::arrange, tidy::links, boxes::find_subtitles] {
+    for step in [
+        tidy::lines,
+        quotes::join,
+        boxes::find_headings,
+        boxes::arrange,
+        tidy::links,
+        boxes::find_subtitles,
+        boxes::join_ways,
+    ] {
         step(dom, &mut lines);
         lines.retain(|line| line.kind != Kind::Gone);
     }

@@ -1,11 +1,12 @@
 //! No input makes a parser panic, or lets anything but web URLs and visible text through.
 
+use facts::page_state::PageState;
 use jiff::civil::date;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use serde_json::{Value, json};
 use website::structured::{Business, Labels};
-use website::{Manifest, Robots, colours, images, links, logo, looks, profile, svg, topics};
+use website::{Manifest, Robots, colours, images, links, logo, looks, page_state, profile, svg, topics};
 
 use crate::{page, url};
 
@@ -18,7 +19,8 @@ fn made_of(pieces: &'static str) -> impl Strategy<Value = String> {
 const HTML: &str = "<div>¦</div>¦<p>¦<h2>¦</h3>¦<a href='¦<img src='¦' srcset='¦'>¦<title>¦</title>¦<base href='¦<nav>¦<li>¦<table>¦\
     <td>¦<form>¦<figure>¦<script>¦</script>¦javascript:x¦file:///x¦//a:b@x/¦/menu.pdf¦a.jpg 2x,¦logo.png¦Rye bread ¦\u{202e}¦&#0;¦ä | ¦\
     <blockquote>¦<div class=testimonial>¦“¦” – ¦★★★★★¦£4¦02¦<br>¦<b>¦…¦(click)¦<footer>¦<svg class=logo>¦<noscript>¦<p hidden>¦\
-    © 2027 ¦«¦»¦@¦<p data-x='¦-9x9.jpg?w=9";
+    © 2027 ¦«¦»¦@¦<p data-x='¦-9x9.jpg?w=9¦<div class=notice>¦<b class=sold-out>¦<button>Sold out¦<article>¦\
+    <time pubdate datetime='¦2021-05-04¦/2021/05/ä¦:";
 
 const CSS: &str = "p{color:¦a{background:¦--brand:¦var(--brand)¦var(¦#¦a3¦f¦rgb(¦oklch(¦9,¦50% ¦1e99¦)¦;¦{¦}¦.a¦ > ¦:not(¦[¦]¦\\¦\
     /*¦@media (min-width:¦@import ¦url(¦\"¦ä¦!important¦::before¦h1{font:¦letter-spacing:";
@@ -85,6 +87,16 @@ proptest! {
         let photos = photos.flat_map(|url| looks::original(&url).into_iter().chain([url]));
         for url in photos.chain(linked).chain(logo::candidates(&pages[0], &business, &Manifest::default())) {
             prop_assert!((url.scheme().starts_with("http") || svg::embedded(url.as_str()).is_some()) && url.username().is_empty(), "{}", url);
+        }
+    }
+
+    #[test]
+    fn any_pages_state_can_be_stored_in_its_text(home in made_of(HTML), other in made_of(HTML)) {
+        let pages = [page("/", &home), page("/blog/a", &other)];
+        for (page, state) in pages.iter().zip(page_state::of_pages(&pages, date(2030, 1, 1))) {
+            let stored = PageState::of(&state.mark(&page.text));
+            prop_assert_eq!((stored.notices, stored.sold_out, stored.published), (state.notices, state.sold_out, state.published));
+            page_state::is_blank_form(&page.text);
         }
     }
 

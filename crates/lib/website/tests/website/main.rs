@@ -3,8 +3,11 @@
 
 mod any_input;
 mod brand;
+mod choice;
+mod corrections;
 mod looks;
 mod name;
+mod page_state;
 mod pages;
 mod photos;
 mod robots;

@@ -62,6 +62,20 @@ fn a_line_reads_as_it_is_shown() {
             "Slow milling keeps it cool.",
         ),
         ("<div><p>We bake too.</p><div><h2>Rye</h2><p>Dark.</p></div></div>", "We bake too.\n# Rye\nDark."),
+        ("<p>SLOW<mark style='margin-left: .3em'>MILLING</mark> pays.", "SLOW MILLING pays."),
+        ("<p><span style='margin-right: 6px'>S</span>low milling pays.", "Slow milling pays."),
+        (
+            "<h2>How to keep it:</h2><h3>Pantry</h3><p>A month.</p><h3>Freezer</h3><p>A year.</p>",
+            "# How to keep it:\nPantry: A month.\nFreezer: A year.",
+        ),
+        (
+            "<h2>Our services:</h2><h3>Milling</h3><p>A day.</p><h3>Drying</h3><p>A week.</p>",
+            "# Our services:\n# Milling\nA day.\n# Drying\nA week.",
+        ),
+        (
+            "<div><p>2 of 2 shown</p><ul><li><h2>Rye</h2><p>£4<li><h2>Oats</h2><p>£5</ul></div>",
+            "2 of 2 shown\n# Rye\n£4\n# Oats\n£5",
+        ),
         ("<p>Rye 4<sup>50</sup>", "Rye 4.50"),
         ("<p>Write to <a data-cfemail=107150723e73>[email&#160;protected]</a>.", "Write to a@b.c."),
         ("<p>We deliver. Write to <a data-cfemail=00>[email&#160;protected]</a> today.", "We deliver."),
@@ -156,6 +170,17 @@ fn a_line_of_the_sites_header_is_kept_once_and_a_shared_price_everywhere() {
         let texts: Vec<&str> = pages.iter().map(|page| page.text.as_str()).collect();
         let counts = ["$10", "$4"].map(|price| texts.concat().matches(price).count());
         assert_eq!(counts, [1, 3], "{texts:?}");
+    }
+}
+
+#[test]
+fn the_about_page_describes_the_business_better_than_a_side_topic_does() {
+    let card = "FlourPay is a card that spreads the cost of a delivery over twelve months.";
+    let about = "We mill rye and spelt between two stones, as we have done for a hundred years.";
+    for (heading, expected) in [("<h2>We take FlourPay</h2>", about), ("", card)] {
+        let home = page("/", &format!("<h1>Stone Wheel</h1>{heading}<p>{card}"));
+        let pages = [home, page("/about", &format!("<p>{about}"))];
+        assert_eq!(profile::description_of_site(&pages, &Business::default()), expected);
     }
 }
 

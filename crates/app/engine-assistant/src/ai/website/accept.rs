@@ -33,6 +33,7 @@ use url::Url;
 use uuid::Uuid;
 
 use super::fetch::{Visit, Wanted, together};
+use super::readings::Readings;
 use super::{audience_id, fonts, free_accounts, personas, pictures};
 
 /// How long the reply waits for the earlier posts, so that the first plan has them. Collecting goes on afterwards.
@@ -257,18 +258,22 @@ impl Saving<'_> {
             self.put(Website::description_id(persona), blank, |old| Fact { text: proposal.description.clone(), ..old })
                 .await?;
         }
+        let mut readings = Readings::load(&call.engine, persona).await?;
         for proposed in proposal.facts.iter().filter(|fact| !fact.text.trim().is_empty()) {
             let new = fact(persona, proposed, &proposal.name);
             let is_same = |old: &Fact| old.source == new.source && (!new.source.is_empty() || old.text == new.text);
             let earlier = crate::facts::stored(&call.engine, persona).await?.into_iter().find(|old| is_same(&old.text));
             let new = match &earlier {
-                Some(earlier) => Fact { text: new.text, ..earlier.text.clone() },
+                Some(earlier) => {
+                    Fact { text: readings.corrected(&earlier.text, new.text).await?, ..earlier.text.clone() }
+                }
                 None => new,
             };
             let saved = crate::facts::commands::save(call, new, earlier).await?;
             self.undo.extend(saved.undo);
+            readings.add(&call.engine, &proposal.key, proposed);
         }
-        Ok(())
+        readings.save(&call.engine).await
     }
 
     async fn audience(&mut self) -> Result<(), ApiError> {

@@ -1,13 +1,14 @@
 //! Reads a site's home page, and what it leads to.
 
+use contract::ApiError;
 use contract::facts::SourceProblem;
 use contract::website::{ProposedFact, SkippedPage, WebsiteProblem};
 use engine_core::blocking::blocking;
 use engine_core::engine::Engine;
 use futures::FutureExt as _;
 use url::Url;
-use website::links::{self, Link};
-use website::{Manifest, Page};
+use website::links::{self, Link, Subject};
+use website::{Manifest, Page, choice, page_state};
 
 use super::fetch::{File, Visit, Wanted, together};
 use crate::ai::jobs::Job;
@@ -16,6 +17,10 @@ use crate::ai::jobs::Job;
 const PAGES_MAX: usize = 10;
 /// The pages that are left for links which the home page doesn't have.
 const DEEPER_PAGES: usize = 2;
+/// More pages that are looked at if their links don't say what they are about. They are kept only in place of others.
+const SPARE_PAGES: usize = 8;
+/// The pages that are named as unread.
+const UNREAD_MAX: usize = 12;
 const PDFS_MAX: usize = 3;
 const STYLE_SHEETS_MAX: usize = 20;
 /// The style sheets that are left for those which others import.
@@ -38,6 +43,22 @@ pub(super) struct Site {
     pub style_sheets: Vec<(Url, String)>,
     pub manifest: Manifest,
     pub feed: Option<Url>,
+    /// The links that were followed.
+    tried: Vec<Url>,
+}
+
+impl Site {
+    /// Keeps the best pages, and names the others as skipped, with those that there was no room to read.
+    fn choose_pages(&mut self) {
+        let unread = links::worth_reading(&self.pages, &self.tried).into_iter().map(|link| link.url);
+        let has_price = |line: &str| {
+            line.contains(char::is_numeric)
+                && meaning::values(line, None).iter().any(|found| found.value.kind() == meaning::Kind::Money)
+        };
+        let dropped = choice::keep_best(&mut self.pages, PAGES_MAX, &has_price);
+        let left_out = dropped.into_iter().chain(unread).take(UNREAD_MAX);
+        self.skipped.extend(left_out.map(|url| SkippedPage { url: url.into(), problem: WebsiteProblem::TooLarge }));
+    }
 }
 
 enum Read {
@@ -46,7 +67,7 @@ enum Read {
 }
 
 /// The most requests of [`Reader::site`], for the progress.
-pub(super) const STEPS: usize = PAGES_MAX + PDFS_MAX + STYLE_SHEETS_MAX + 2;
+pub(super) const STEPS: usize = PAGES_MAX + SPARE_PAGES + PDFS_MAX + STYLE_SHEETS_MAX + 2;
 
 impl<'a> Reader<'a> {
     /// Reads the home page. As a browser does, it tries HTTPS for `http`, and `www` for a name that doesn't answer.
@@ -105,40 +126,58 @@ impl<'a> Reader<'a> {
         let (name, language) = (links::file_name(&link.url), self.engine.texts().language);
         let title = link.title();
         match blocking(move || crate::facts::import::extract(&name, &body, &content_type, language)).await {
+            Ok(Ok(file)) if page_state::is_blank_form(&file.text) => Err(WebsiteProblem::Empty),
             Ok(Ok(file)) => Ok(Read::File(ProposedFact { title, text: file.text, url: link.url.to_string() })),
             Ok(Err(SourceProblem::TooLarge | SourceProblem::TooLong)) => Err(WebsiteProblem::TooLarge),
             _ => Err(WebsiteProblem::Empty),
         }
     }
 
-    pub async fn site(&self, home: Page) -> Site {
-        let (start, manifest) = (home.url.clone(), home.manifest.clone());
+    async fn follow(&self, chosen: Vec<Link>, site: &mut Site) {
+        let reads = chosen.iter().map(|link| self.read(link).boxed()).collect();
+        let results = together(reads).await;
+        for (link, read) in chosen.into_iter().zip(results) {
+            match read {
+                Ok(Read::Page(page)) => {
+                    // a link may redirect to a booking service, or to a page that was read
+                    let is_own = site.pages.first().is_some_and(|home| links::is_same_site(&page.url, &home.url));
+                    let is_new = site.pages.iter().all(|known| known.text != page.text);
+                    site.pages.extend((is_own && is_new).then_some(*page));
+                }
+                Ok(Read::File(file)) => site.files.push(file),
+                Err(problem) => site.skipped.push(SkippedPage { url: link.url.to_string(), problem }),
+            }
+            site.tried.push(link.url);
+        }
+    }
+
+    pub async fn site(&self, home: Page) -> Result<Site, ApiError> {
+        let manifest = home.manifest.clone();
         let mut site = Site { pages: vec![home], ..Site::default() };
-        let (mut tried, mut pages, mut pdfs) = (Vec::new(), 1, 0);
+        let mut pages = 1;
+        let mut pdfs = 0;
         // the last round is for the files that the second round's pages link to
         for pages_max in [PAGES_MAX - DEEPER_PAGES, PAGES_MAX, 0] {
-            let mut chosen = links::worth_reading(&site.pages, &tried);
+            let mut chosen = links::worth_reading(&site.pages, &site.tried);
             chosen.retain(|link| {
                 let (count, most) = if link.is_pdf { (&mut pdfs, PDFS_MAX) } else { (&mut pages, pages_max) };
                 let fits = *count < most;
                 *count += usize::from(fits);
                 fits
             });
-            let reads = chosen.iter().map(|link| self.read(link).boxed()).collect();
-            let results = together(reads).await;
-            for (link, read) in chosen.into_iter().zip(results) {
-                match read {
-                    Ok(Read::Page(page)) => {
-                        // a link may redirect to a booking service, or to a page that was read
-                        let is_new = site.pages.iter().all(|known| known.text != page.text);
-                        site.pages.extend((is_new && links::is_same_site(&page.url, &start)).then_some(*page));
-                    }
-                    Ok(Read::File(file)) => site.files.push(file),
-                    Err(problem) => site.skipped.push(SkippedPage { url: link.url.to_string(), problem }),
-                }
-                tried.push(link.url);
-            }
+            self.follow(chosen, &mut site).await;
         }
+        if choice::has_guess(&site.pages) {
+            let unread = links::worth_reading(&site.pages, &site.tried).into_iter();
+            let spare =
+                unread.filter(|link| !link.is_pdf && link.subject == Subject::Other).take(SPARE_PAGES).collect();
+            self.follow(spare, &mut site).await;
+        }
+        let mut site = blocking(move || {
+            site.choose_pages();
+            site
+        })
+        .await?;
         site.style_sheets = self.style_sheets(&site.pages).await;
         if let Some(url) = manifest
             && let Ok(file) = self.get(&url, Wanted::TEXT).await
@@ -149,7 +188,7 @@ impl<'a> Reader<'a> {
         if let Some(url) = feed {
             site.feed = self.feed(&url).await;
         }
-        site
+        Ok(site)
     }
 
     /// One that can't be loaded is empty.

@@ -7,6 +7,7 @@ mod fetch;
 mod fonts;
 mod pictures;
 mod propose;
+mod readings;
 
 use contract::ApiError;
 use domain::id::{AccountId, DocumentId, PersonaId};

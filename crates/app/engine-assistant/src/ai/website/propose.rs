@@ -20,10 +20,10 @@ use engine_core::texts::texts;
 use jiff::civil::{Date, Time, time};
 use url::Url;
 use website::structured::{Business, Labels};
-use website::{Page, colours, links, logo, profile, topics};
+use website::{Page, colours, links, logo, page_state, profile, topics};
 
 use super::crawl::{self, Reader, Site};
-use super::{audience_id, bio, free_accounts, personas, pictures};
+use super::{audience_id, bio, free_accounts, personas, pictures, readings};
 use crate::ai::State;
 use crate::ai::jobs::Job;
 
@@ -57,6 +57,7 @@ async fn propose_persona(call: &Call, command: ProposePersona) -> Result<Persona
         proposed.proposal.name = feeds::one_line(handle, Persona::NAME_MAX);
     }
     Box::pin(complete(&call.engine, &mut proposed.proposal, named.as_deref())).await?;
+    readings::remember(&call.engine, &proposed.proposal);
     Ok(proposed)
 }
 
@@ -90,7 +91,7 @@ async fn from_site<'a>(call: &'a Call, job: &'a Job<'a>, url: &Url) -> Result<Pe
     let engine = &*call.engine;
     job.report(|progress| progress.total = (crawl::STEPS + pictures::CANDIDATES_MAX) as u64);
     let (reader, home) = Reader::open(engine, job, url).await?;
-    let mut site = reader.site(home).await;
+    let mut site = reader.site(home).await?;
     let today = engine.now().to_zoned(engine.time_zone()).date();
     let described = blocking(move || {
         let detect = |text: &str| networks::language::detect(text).map(|language| language.to_string());
@@ -122,20 +123,30 @@ fn describe(site: &Site, today: Date) -> Result<(PersonaProposed, Vec<Url>), Web
     let name = profile::name(&site.pages, &business);
     let lacking = |page: &Page| if page.has_scripts { WebsiteProblem::NeedsJavascript } else { WebsiteProblem::Empty };
     let (mut found, mut skipped) = (Vec::new(), site.skipped.clone());
-    for page in &site.pages {
-        let (text, url) = (page.text.clone(), page.url.to_string());
-        if page.has_text() && text.lines().any(|line| !line.starts_with('#')) {
-            found.push(ProposedFact { title: profile::title(page, home, &name), text, url });
+    // the marks of a page's state are English, and no words of the site
+    let mut shown: Vec<&str> = Vec::new();
+    for (page, state) in site.pages.iter().zip(page_state::of_pages(&site.pages, today)) {
+        let url = page.url.to_string();
+        let has_words = page.has_text() && page.text.lines().any(|line| !line.starts_with('#'));
+        if has_words || !state.notices.is_empty() || !state.sold_out.is_empty() {
+            found.push(ProposedFact { title: profile::title(page, home, &name), text: state.mark(&page.text), url });
+            shown.push(&page.text);
         } else if page.url != home.url && page.is_offer() {
             skipped.push(SkippedPage { url, problem: lacking(page) });
         }
     }
     found.extend(site.files.iter().cloned());
-    if found.is_empty() {
-        return Err(lacking(home));
-    }
-    let shown = found.iter().map(|fact| fact.text.as_str()).collect::<Vec<_>>().join("\n");
+    shown.extend(site.files.iter().map(|file| file.text.as_str()));
     let description = profile::description_of_site(&site.pages, &business);
+    if found.is_empty() {
+        // a page that a script draws may still describe the business in its head
+        if !home.has_scripts || description.is_empty() {
+            return Err(lacking(home));
+        }
+        skipped.insert(0, SkippedPage { url: home.url.to_string(), problem: WebsiteProblem::NeedsJavascript });
+        shown.push(&description);
+    }
+    let shown = shown.join("\n");
     let language = language(&home.language, &shown);
     found.extend(details(&business, &shown, &language, today, &home.url));
     let proposal = PersonaProposal {

@@ -1,0 +1,120 @@
+//! Carries what people corrected in a page's text over to a new reading of the page.
+//!
+//! It is a three-way merge of lines. Where a person and the site changed the same line, the site's is the newer one and wins.
+
+use std::ops::Range;
+
+/// The most pairs of lines that are compared, after the equal start and end of two texts.
+const PAIRS_MAX: usize = 4_000_000;
+
+/// A text as it was read from its page: a hash of each line. It is stored, so the hash must not change.
+pub type Reading = Vec<u64>;
+
+pub fn reading(text: &str) -> Reading {
+    // FNV-1a
+    let step = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
+    text.lines().map(|line| line.trim().bytes().fold(0xcbf2_9ce4_8422_2325, step)).collect()
+}
+
+/// The `new` text with what was corrected in the `stored` one.
+///
+/// `earlier` are the page's last readings, the newest first. The stored text comes from the one that is most like it, which
+/// is an older one after an undo. Without any, nothing tells a correction from the site's change, and `new` stays as it is.
+pub fn carried_over(earlier: &[Reading], stored: &str, new: &str) -> String {
+    let mine = Version::of(stored);
+    let theirs = Version::of(new);
+    let distance =
+        |base: &&Reading| base.len() + mine.hashes.len() - 2 * align(base, &mine.hashes).iter().flatten().count();
+    let Some(base) = earlier.iter().min_by_key(distance) else { return new.to_owned() };
+    let in_both = align(base, &mine.hashes).into_iter().zip(align(base, &theirs.hashes)).enumerate();
+    let unchanged = in_both.filter_map(|(at, (in_mine, in_theirs))| Some([at, in_mine?, in_theirs?]));
+    let mut merged: Vec<&str> = Vec::new();
+    let mut start = [0; 3];
+    for end in unchanged.chain([[base.len(), mine.hashes.len(), theirs.hashes.len()]]) {
+        let old = base.get(start[0]..end[0]).unwrap_or_default();
+        merged.extend(merge_gap(old, &mine.part(start[1]..end[1]), &theirs.part(start[2]..end[2])));
+        merged.extend(theirs.lines.get(end[2]));
+        start = end.map(|at| at + 1);
+    }
+    merged.join("\n")
+}
+
+struct Version<'a> {
+    lines: Vec<&'a str>,
+    hashes: Reading,
+}
+
+impl<'a> Version<'a> {
+    fn of(text: &'a str) -> Self {
+        Self { lines: text.lines().collect(), hashes: reading(text) }
+    }
+
+    fn part(&self, range: Range<usize>) -> Vec<(u64, &'a str)> {
+        range.filter_map(|at| Some((*self.hashes.get(at)?, *self.lines.get(at)?))).collect()
+    }
+}
+
+/// The lines between two that nobody changed.
+fn merge_gap<'a>(old: &[u64], mine: &[(u64, &'a str)], theirs: &[(u64, &'a str)]) -> Vec<&'a str> {
+    let has = |lines: &[(u64, &str)], hash: u64| lines.iter().any(|(own, _)| *own == hash);
+    let is_unchanged = |lines: &[(u64, &str)]| lines.iter().map(|(hash, _)| hash).eq(old);
+    if is_unchanged(theirs) || is_unchanged(mine) {
+        return if is_unchanged(theirs) { mine } else { theirs }.iter().map(|(_, line)| *line).collect();
+    }
+    // rows of a price list that were changed in place
+    if old.len() == mine.len() && old.len() == theirs.len() {
+        let rows = old.iter().zip(mine).zip(theirs);
+        return rows.map(|((old, mine), theirs)| if theirs.0 == *old { mine.1 } else { theirs.1 }).collect();
+    }
+    let is_removed = |hash: u64| old.contains(&hash) && !has(mine, hash);
+    let is_outdated = old.iter().any(|hash| is_removed(*hash) && !has(theirs, *hash));
+    let written = mine.iter().filter(|(hash, _)| !is_outdated && !old.contains(hash) && !has(theirs, *hash));
+    let mut merged: Vec<&str> = theirs.iter().filter(|(hash, _)| !is_removed(*hash)).map(|(_, line)| *line).collect();
+    let place = theirs.iter().position(|(hash, _)| is_removed(*hash)).unwrap_or(0);
+    merged.splice(place..place, written.map(|(_, line)| *line));
+    merged
+}
+
+/// For each line of `base`, its place in `other`, by their longest common subsequence.
+fn align(base: &[u64], other: &[u64]) -> Vec<Option<usize>> {
+    let start = base.iter().zip(other).take_while(|(one, other)| one == other).count();
+    let from_end = base.iter().skip(start).rev().zip(other.iter().skip(start).rev());
+    let end = from_end.take_while(|(one, other)| one == other).count();
+    let rows = base.get(start..base.len() - end).unwrap_or_default();
+    let columns = other.get(start..other.len() - end).unwrap_or_default();
+    let middle = common(rows, columns).into_iter().map(|place| place.map(|place| start + place));
+    (0..start).map(Some).chain(middle).chain((other.len() - end..other.len()).map(Some)).collect()
+}
+
+fn common(rows: &[u64], columns: &[u64]) -> Vec<Option<usize>> {
+    let mut places = vec![None; rows.len()];
+    if rows.len().saturating_mul(columns.len()) > PAIRS_MAX {
+        return places;
+    }
+    // how many lines the first so many rows and columns have in common
+    let mut lengths: Vec<Vec<u16>> = vec![vec![0; columns.len() + 1]];
+    for row in rows {
+        let above = lengths.last().map_or(&[][..], Vec::as_slice);
+        let mut next = vec![0];
+        for (column, (diagonal, up)) in columns.iter().zip(above.iter().zip(above.iter().skip(1))) {
+            let left = next.last().copied().unwrap_or(0);
+            next.push(if row == column { diagonal + 1 } else { left.max(*up) });
+        }
+        lengths.push(next);
+    }
+    let length = |row: usize, column: usize| lengths.get(row).and_then(|lengths| lengths.get(column)).copied();
+    let mut row = rows.len();
+    let mut column = columns.len();
+    while row > 0 && column > 0 {
+        if rows.get(row - 1) == columns.get(column - 1) {
+            row -= 1;
+            column -= 1;
+            places.get_mut(row).into_iter().for_each(|place| *place = Some(column));
+        } else if length(row - 1, column) >= length(row, column - 1) {
+            row -= 1;
+        } else {
+            column -= 1;
+        }
+    }
+    places
+}
