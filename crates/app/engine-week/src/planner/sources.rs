@@ -1,8 +1,8 @@
 //! Gathers the topics that a persona could post about, and what it has posted lately.
 
-use std::collections::BTreeMap;
-
-use assistant::by_rules::{Candidate, Excerpt, Recent, choose, last_day, related, shortened, topics_of};
+use assistant::by_rules::{
+    Candidate, FactText, Recent, Standing, choose, last_day, related, shortened, topics_of_facts,
+};
 use contract::ApiError;
 use contract::analytics::Filter;
 use contract::assistant::Source;
@@ -11,7 +11,7 @@ use contract::recommendations::Subject;
 use contract::week_plan::{Topic, TopicKind};
 use domain::document::audience::Audience;
 use domain::document::campaign::Campaign;
-use domain::document::fact::Fact;
+use domain::document::fact::{Fact, FactKind};
 use domain::document::website::Website;
 use domain::document::{Type, Typed};
 use domain::job::plus;
@@ -116,9 +116,10 @@ impl Planner {
             return Ok(Vec::new());
         }
         let (facts, articles) = tokio::join!(Box::pin(self.fact_topics(day)), Box::pin(self.articles()));
-        let mut all = facts?;
+        let (mut all, standing) = facts?;
         Box::pin(self.add_top_posts(&mut all, day)).await?;
         self.add_audience_topics(&mut all);
+        standing.restrict(&mut all, &self.language);
         all.extend(articles);
         all.extend(Box::pin(self.ideas()).await?);
         all.extend(Box::pin(self.campaigns_and_trends()).await?);
@@ -131,38 +132,32 @@ impl Planner {
         Ok(all)
     }
 
-    async fn fact_topics(&self, day: Date) -> Result<Vec<Candidate>, ApiError> {
-        let Some(persona) = self.call.persona() else { return Ok(Vec::new()) };
+    /// With what the facts say about the whole business.
+    async fn fact_topics(&self, day: Date) -> Result<(Vec<Candidate>, Standing), ApiError> {
+        let Some(persona) = self.call.persona() else { return Ok(Default::default()) };
         let (engine, language) = (&*self.call.engine, self.language.clone());
         let zone = engine.time_zone();
+        let today = zone.to_datetime(engine.now()).date();
         let name = self.call.chosen.as_ref().map(|persona| persona.text.name.clone()).unwrap_or_default();
         let (mut stored, home) = (facts(&self.call).await?, self.website.url.clone());
         let events = super::events::take_topics(engine, persona, &mut stored, &language, day).await?;
-        let passages = engine_assistant::facts::passages_of(engine, persona).await?;
+        stored.retain(|fact| fact.text.kind != FactKind::Avoid);
         let find = move || {
-            let is_spoken = |text: &str| language_of(text).is_none_or(|found| found == language);
-            let about = |Typed { id, text, updated_at, .. }: Typed<Fact>| {
-                let page = if text.source.starts_with("http") { text.source } else { String::new() };
-                let url = if id == Website::description_id(persona) { home.clone() } else { page };
-                (id, (url, zone.to_datetime(updated_at).date()))
-            };
-            let facts: BTreeMap<_, _> =
-                stored.into_iter().filter(|fact| is_spoken(&fact.text.text)).map(about).collect();
-            let excerpts = passages.iter().filter_map(|passage| {
-                let (url, stored) = facts.get(&passage.quote.fact)?;
-                Some(Excerpt {
-                    title: &passage.quote.title,
-                    url,
-                    stored: *stored,
-                    heading: &passage.heading,
-                    text: &passage.text,
-                    name: passage.name.as_deref(),
-                    is_hours: passage.is_hours,
-                })
+            let standing = Standing::of(stored.iter().map(|fact| fact.text.text.as_str()), &language, today);
+            stored.retain(|fact| language_of(&fact.text.text).is_none_or(|found| found == language));
+            let texts = stored.iter().map(|Typed { id, text: fact, updated_at, .. }| {
+                let page = if fact.source.starts_with("http") { fact.source.as_str() } else { "" };
+                FactText {
+                    title: &fact.title,
+                    url: if *id == Website::description_id(persona) { &home } else { page },
+                    stored: zone.to_datetime(*updated_at).date(),
+                    text: &fact.text,
+                }
             });
-            topics_of(&name, &excerpts.collect::<Vec<_>>(), &language, day)
+            (topics_of_facts(&name, &texts.collect::<Vec<_>>(), &language, day), standing)
         };
-        Ok(blocking(find).await?.into_iter().chain(events).collect())
+        let (topics, standing) = blocking(find).await?;
+        Ok((topics.into_iter().chain(events).collect(), standing))
     }
 
     /// An old post that did well is told anew. A recent one leads to the fact that it was about.

@@ -70,7 +70,7 @@ pub(super) fn is_out_of_season(title: &str, text: &str, language: &str, day: Dat
 }
 
 /// Whether the latest year that a text names is over, and the text isn't telling a story.
-pub(super) fn names_past_year(text: &str, day: Date) -> bool {
+pub(crate) fn names_past_year(text: &str, day: Date) -> bool {
     let numbers = text.split(|letter: char| !letter.is_ascii_digit()).filter(|number| number.len() == 4);
     let years = numbers.filter_map(|number| number.parse::<i16>().ok());
     let latest = years.filter(|year| (day.year() - PAST_YEARS..day.year() + PAST_YEARS).contains(year)).max();

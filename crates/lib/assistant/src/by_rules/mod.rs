@@ -13,17 +13,20 @@ pub mod piece;
 mod prose;
 mod sections;
 mod shape;
+mod standing;
 
 use std::collections::BTreeSet;
 
 pub use choose::{Candidate, Recent, choose, related};
 pub use dates::last_day;
+pub(crate) use dates::names_past_year;
 pub use lessons::{Decision, Learned, current, learn, preferences};
-pub use passages::{Excerpt, topics_of};
+pub use passages::{Excerpt, FactText, topics_of, topics_of_facts};
 pub use pictures::{Photo, Photos, card};
 pub(crate) use prose::is_generic;
 pub use shape::format_of;
 pub(crate) use shape::quotation;
+pub use standing::{Standing, is_old_article};
 
 type Keywords = BTreeSet<String>;
 

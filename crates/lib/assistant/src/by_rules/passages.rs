@@ -5,13 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use domain::assist::Source;
 use domain::document::planned_draft::{Topic, TopicKind};
 use domain::post::{Card, Draft};
+use facts::page_state::PageState;
 use jiff::civil::Date;
 
 use super::dates::{is_out_of_season, last_day, names_past_year};
 use super::phrases::Phrases;
 use super::prose::{Speaker, TITLE_MAX};
 use super::sections::{Found, Section};
-use super::{Candidate, shortened};
+use super::{Candidate, is_old_article, shortened};
 
 /// Of more passages than this, as in a long price list, an even sample is read.
 const PASSAGES_MAX: usize = 600;
@@ -38,6 +39,52 @@ impl Excerpt<'_> {
     pub(super) fn is_under(&self, list: &str) -> bool {
         [self.title, self.heading].into_iter().any(|title| Phrases::of(title).has_listed(list))
     }
+}
+
+/// A whole fact, with the marks of its page's state.
+#[derive(Debug, Clone, Copy)]
+pub struct FactText<'a> {
+    pub title: &'a str,
+    /// Empty unless it is a page, or a file on a website.
+    pub url: &'a str,
+    /// When it was last changed.
+    pub stored: Date,
+    pub text: &'a str,
+}
+
+impl FactText<'_> {
+    fn is_download(&self) -> bool {
+        self.url.split(['?', '#']).next().is_some_and(|path| path.to_ascii_lowercase().ends_with(".pdf"))
+    }
+}
+
+/// As [`topics_of`], but only from words that are meant to attract customers: no teaser, old article or small print.
+///
+/// A website's downloads are mostly forms, manuals and terms, so they give only their price lists and hours.
+pub fn topics_of_facts(name: &str, facts: &[FactText<'_>], language: &str, day: Date) -> Vec<Candidate> {
+    let is_current = |fact: &&FactText<'_>| {
+        let state = PageState::of(fact.text);
+        !state.is_small_print && !is_old_article(&state, day)
+    };
+    let current: Vec<&FactText<'_>> = facts.iter().filter(is_current).collect();
+    let texts: Vec<String> = current.iter().map(|fact| PageState::own_words(fact.text)).collect();
+    let sources: Vec<_> = texts.iter().map(|text| facts::Source { text, ..facts::Source::default() }).collect();
+    let index = facts::Index::new(&sources);
+    let legible = index.passages().iter().filter(|passage| !passage.text().contains(facts::read::LOST));
+    let excerpts = legible.filter_map(|passage| {
+        let fact = current.get(passage.source)?;
+        let excerpt = Excerpt {
+            title: fact.title,
+            url: fact.url,
+            stored: fact.stored,
+            heading: passage.heading(),
+            text: passage.text(),
+            name: passage.name(),
+            is_hours: passage.is_hours(),
+        };
+        (!fact.is_download() || excerpt.name.is_some() || excerpt.is_hours).then_some(excerpt)
+    });
+    topics_of(name, &excerpts.collect::<Vec<_>>(), language, day)
 }
 
 /// The topics of the business `name` that are still current on `day`, in the facts' order and without reasons.

@@ -43,6 +43,14 @@ impl Phrases {
         list(name).any(|phrase| self.find(phrase).is_some_and(|at| at < end))
     }
 
+    /// Whether a word of the list `first` is followed, within `count` words, by one of the list `second`.
+    pub fn has_close(&self, first: &str, second: &str, count: usize) -> bool {
+        let words: Vec<&str> = self.0.split_whitespace().collect();
+        let is_in = |name: &str, word: &str| list(name).any(|listed| listed == word);
+        let starts = words.iter().enumerate().filter(|(_, word)| is_in(first, word));
+        starts.flat_map(|(at, _)| words.iter().skip(at + 1).take(count)).any(|word| is_in(second, word))
+    }
+
     /// Whether it has all of the other's words, in a row.
     pub fn contains(&self, other: &Self) -> bool {
         !other.is_empty() && self.0.contains(&other.0)

@@ -12,6 +12,8 @@ pub(super) const TITLE_MAX: usize = 70;
 const QUESTION_MAX: usize = 120;
 /// A sentence that speaks of "we" or names the business does so within this many words.
 const SUBJECT_WITHIN: usize = 10;
+/// In words: "this summer" and "now in the summer" speak of the day on which they were written.
+const SEASON_WITHIN: usize = 3;
 
 /// Whose words are read.
 #[derive(Debug)]
@@ -169,6 +171,7 @@ pub(super) fn is_tidy(text: &str) -> bool {
 pub(super) fn is_timeless_and_free(text: &str) -> bool {
     let (phrases, references) = (Phrases::of(text), References::of(text));
     !["page", "small print", "dated"].into_iter().any(|name| phrases.has_listed(name))
+        && !phrases.has_close("now", "season", SEASON_WITHIN)
         && references.links.is_empty()
         && references.mentions.is_empty()
 }

@@ -171,6 +171,10 @@ impl Section<'_> {
             is_only_begun && above == Above::Question,
             is_only_begun && !is_about_it && self.speaker.is_one_person,
             !is_complete && !is_about_it && !is_own,
+            // "How to store it"
+            !is_own
+                && title.rsplit(' ').next().is_some_and(|last| Phrases::of(last).has_listed("pointer"))
+                && !is_question(title),
             // a customer's name above their review
             !is_about_it && names_a_person(title, self.language()),
         ];
@@ -325,6 +329,13 @@ fn substance(text: &str) -> i32 {
     }
 }
 
+/// A number and one short word, as in "80 à" before "120 €".
+fn opens_range(cell: &str) -> bool {
+    let Some((number, word)) = cell.split_once(' ') else { return false };
+    let is_number = number.chars().all(|c| c.is_ascii_digit() || ".,".contains(c));
+    is_number && word.chars().count() <= 3 && word.chars().all(char::is_lowercase)
+}
+
 /// A row's cells as lines. A lowercase cell goes on with the one before it.
 fn readable<'t>(cells: impl Iterator<Item = &'t str>) -> String {
     let mut lines = Vec::<String>::new();
@@ -332,6 +343,7 @@ fn readable<'t>(cells: impl Iterator<Item = &'t str>) -> String {
         let is_lowercase = |text: &str| text.starts_with(char::is_lowercase);
         match lines.last_mut() {
             Some(last) if is_lowercase(cell) && !last.ends_with(['.', '!', '?']) => *last = format!("{last}, {cell}"),
+            Some(start) if opens_range(start) && cell.contains(char::is_numeric) => *start = format!("{start} {cell}"),
             // "a slice", "£4.20"
             Some(unit) if is_lowercase(unit) && unit.split_whitespace().count() <= 2 => {
                 *unit = format!("{cell} {unit}")

@@ -1,3 +1,4 @@
+mod page_state;
 mod topics;
 
 use assistant::by_rules::{
