@@ -23,7 +23,6 @@ pub fn is_old_article(state: &PageState, day: Date) -> bool {
 /// A notice that the business takes no customers.
 #[derive(Debug)]
 struct Closure {
-    notice: String,
     /// `None` if it is closed until further notice. Its first day is rarely given, so it counts as begun.
     last: Option<Date>,
 }
@@ -41,7 +40,7 @@ impl Standing {
         let mut standing = Self::default();
         for state in texts.into_iter().map(PageState::of) {
             standing.sold_out.extend(state.sold_out.iter().map(|name| (name.clone(), Phrases::of(name))));
-            standing.closures.extend(state.notices.into_iter().filter_map(|notice| closure(notice, language, today)));
+            standing.closures.extend(state.notices.iter().filter_map(|notice| closure(notice, language, today)));
         }
         standing
     }
@@ -50,12 +49,6 @@ impl Standing {
     pub fn sold_out_in(&self, text: &str) -> Option<&str> {
         let words = Phrases::of(text);
         self.sold_out.iter().find(|(_, name)| words.contains(name)).map(|(name, _)| name.as_str())
-    }
-
-    /// The notice of a closure that hasn't ended by this day.
-    pub fn closed_on(&self, day: Date) -> Option<&str> {
-        let closure = self.closures.iter().find(|closure| closure.last.is_none_or(|last| day <= last))?;
-        Some(&closure.notice)
     }
 
     /// Drops the topics about what is sold out. Prices and hours wait for the end of a closure.
@@ -78,11 +71,11 @@ impl Standing {
     }
 }
 
-fn closure(notice: String, language: &str, today: Date) -> Option<Closure> {
-    let values = meaning::values(&notice, Some(language));
+fn closure(notice: &str, language: &str, today: Date) -> Option<Closure> {
+    let values = meaning::values(notice, Some(language));
     let days = values.iter().filter(|found| matches!(found.value, Value::Date { .. })).count();
     // "Closed on Mondays" is part of the hours
-    let is_weekly = days == 0 && has_value(&notice, Kind::Weekday, language);
-    let last = last_day(&notice, language, today);
-    (Phrases::of(&notice).has_listed("closed") && !is_weekly).then_some(Closure { notice, last })
+    let is_weekly = days == 0 && has_value(notice, Kind::Weekday, language);
+    let last = last_day(notice, language, today);
+    (Phrases::of(notice).has_listed("closed") && !is_weekly).then_some(Closure { last })
 }
