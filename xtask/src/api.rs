@@ -32,6 +32,7 @@ const NOT_OFFERED: &[&str] = &[
     "assistant::by_rules",
     "assistant::week::assign",
     "assistant::week::code",
+    "assistant::week::edits",
     "assistant::week::pasted",
     "contract::entry_origin",
     "dates::updates",

@@ -101,6 +101,24 @@ fn the_brief_asks_for_hashtags_only_if_an_account_gets_them() {
 }
 
 #[test]
+fn the_brief_shows_its_own_personas_edits_until_they_are_forgotten() {
+    let scene = Scene::bare();
+    let persona = set_up(&scene.laptop, &["linkedin"]);
+    paste(&scene.laptop, &persona, &answer(&brief(&scene.laptop, &persona)).to_string());
+    let text = |persona: &Value| brief(&scene.laptop, persona)["text"].as_str().unwrap().to_owned();
+    assert!(!text(&persona).contains("How the owner edits"));
+    edit(&scene.laptop, &drafts(&scene.laptop)[0], "My seeded rye is £5.20. Cheerio, Ada");
+    let shown = text(&persona);
+    assert!(shown.contains(RYE) && shown.contains("Cheerio, Ada"), "{shown}");
+
+    let other = add_persona(&scene.laptop, "Gym", &json!([]));
+    scene.ask("save_fact", json!({ "persona": other, "title": "Classes", "text": "Our zenith class starts at noon." }));
+    assert!(!text(&other).contains("Cheerio"));
+    scene.ask("forget_plan_lessons", json!({ "persona": persona }));
+    assert!(!text(&persona).contains("Cheerio"));
+}
+
+#[test]
 fn a_post_that_repeats_both_words_and_topic_is_reported_once() {
     let scene = Scene::bare();
     let persona = set_up(&scene.laptop, &["linkedin"]);

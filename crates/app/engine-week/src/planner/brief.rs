@@ -2,6 +2,7 @@
 
 use assistant::by_rules::Candidate;
 use assistant::week::code::{self, short_id};
+use assistant::week::edits::{self, Edit};
 use assistant::week::{Photo, Slot, Source, Week};
 use contract::ApiError;
 use contract::assistant::Source as Text;
@@ -10,6 +11,7 @@ use contract::week_brief::{GetWeekBrief, WeekBrief};
 use contract::week_plan::{Topic, TopicKind};
 use domain::document::Typed;
 use domain::document::fact::{Fact, FactKind};
+use domain::document::plan_memory::PlanMemory;
 use domain::document::planned_draft::Format;
 use domain::id::MediaId;
 use domain::job::plus;
@@ -150,6 +152,7 @@ impl Planner {
         let posts = voice::posts_of(engine, persona).await?;
         week.published = posts.into_iter().filter(|post| post.published).map(|post| post.text).collect();
         week.formats = self.decisions();
+        edits::show(&mut week, self.edits().await?);
 
         let in_use = photos::in_use(&self.posts, &self.history, self.around, &Vec::from_iter(places));
         let usable = photos::usable(&self.call, &self.website, in_use).await?;
@@ -197,6 +200,23 @@ impl Planner {
             sources.extend(coming.iter().map(|(day, name)| Source::holiday(name, *day, today)));
         }
         Ok(sources)
+    }
+
+    /// The owner's edits of the persona's drafts, newest first. Forgetting any lesson drops the earlier ones, which could show it.
+    async fn edits(&self) -> Result<Vec<Edit>, ApiError> {
+        let Some(persona) = self.call.persona() else { return Ok(Vec::new()) };
+        let memory = self.call.engine.document::<PlanMemory>(PlanMemory::id_of(persona)).await?;
+        let forgotten_at = memory.and_then(|memory| memory.text.forgotten.iter().map(|(_, at)| *at).max());
+        let shows_style = |entry: &&Entry| {
+            let proposal = &entry.proposal;
+            // writing a post from a note, or correcting a doubtful one, is no matter of style
+            let was_ready =
+                proposal.problems.is_empty() && !(proposal.model.is_empty() && proposal.topic.needs_writing);
+            let is_remembered = forgotten_at.is_none_or(|at| entry.planned_at > at);
+            was_ready && is_remembered && !entry.post.deleted && entry.is_edited()
+        };
+        let edited = self.history.iter().rev().filter(shows_style);
+        Ok(edited.filter_map(|entry| Edit::new(&entry.proposal.text, &entry.post.draft.base.words())).collect())
     }
 
     fn decisions(&self) -> Vec<(Format, usize, usize)> {

@@ -3,7 +3,8 @@
 use serde_json::{Map, Value};
 
 use super::answer::{plain, tags};
-use super::brief::{FIELDS, HEADING};
+use super::brief::HEADING;
+use super::wording::LAST_LINE;
 use super::{Post, marks};
 use crate::by_rules::shortened;
 
@@ -49,9 +50,8 @@ impl<'a> LeftOver<'a> {
 
 /// A whole conversation contains our own brief.
 fn outside_briefs(text: &str) -> impl Iterator<Item = &str> {
-    let last_line = FIELDS.lines().next_back().unwrap_or_default().trim_start_matches("- ");
     let parts = text.split(HEADING.trim_start_matches("# "));
-    parts.map(move |part| part.split_once(last_line).map_or(part, |(_, after)| after))
+    parts.map(|part| part.split_once(LAST_LINE).map_or(part, |(_, after)| after))
 }
 
 /// The line without code fences, citations and JSON's punctuation, if it has any words then.

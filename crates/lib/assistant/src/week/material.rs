@@ -1,19 +1,68 @@
-//! Fits the sources into the brief's budget.
+//! The brief's sources, cut by worth to the room that the rest of the brief leaves.
+//!
+//! A *section* runs from one heading to the next, and has one worth. A *passage* is a section, or a part of a long one, and is
+//! kept or left out whole.
 
-use super::Week;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use domain::document::planned_draft::{Topic, TopicKind};
+use facts::page_state::PageState;
+use jiff::civil::Date;
+
+use super::repeats::Used;
 use super::support::tokens;
+use super::{Source, Week};
+use crate::by_rules::{is_old_article, last_day, names_past_year};
+use crate::prompt::fenced;
+use crate::words::visible;
 
-/// Characters of all sources' texts. One long piece gets twice as many.
-const BUDGET: usize = 24_000;
-/// A source up to this long, such as an answer, has one topic.
-const ONE_TOPIC_MAX: usize = 600;
-const GAP: &str = "[…]";
+/// Characters of a passage. A source up to this long, such as an answer, has one topic.
+const PASSAGE_MAX: usize = 600;
+const GAP: &str = "[…]\n";
+const BETWEEN_SOURCES: &str = "\n\n";
 /// Of a supporting quotation's words, so many are enough to recognise its section.
 const RECOGNISED: usize = 8;
+/// Bytes of those words. Fewer could be in any section.
+const RECOGNISED_MIN: usize = 21;
+/// An event has its date in its heading or in the line below.
+const DATE_LINES: usize = 2;
+
+/// The last is the first to be left out.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Worth {
+    /// A notice, what is sold out, what a slot must be about, and what describes the business.
+    Essential,
+    Current,
+    Posted,
+    /// Small print and old articles.
+    Background,
+    Over,
+}
+
+struct Passage {
+    text: String,
+    worth: Worth,
+    /// Its section has a price, a time or another number.
+    has_figures: bool,
+    is_kept: bool,
+}
+
+/// A source that the writer is offered.
+struct Listed {
+    label: String,
+    title: String,
+    passages: Vec<Passage>,
+}
+
+pub(super) fn length(text: &str) -> usize {
+    text.chars().count()
+}
 
 /// Each begins at a heading or a rule.
 fn sections(text: &str) -> Vec<&str> {
-    let (mut starts, mut at) = (vec![0], 0);
+    let mut starts = vec![0];
+    let mut at = 0;
     for line in text.split_inclusive('\n') {
         starts.extend((at > 0 && (line.starts_with('#') || line.trim() == "---")).then_some(at));
         at += line.len();
@@ -22,54 +71,202 @@ fn sections(text: &str) -> Vec<&str> {
     starts.iter().zip(ends).filter_map(|(start, end)| text.get(*start..end)).collect()
 }
 
+/// Each ends with a line if it can, or else with a sentence or a word.
+fn passages(section: &str) -> Vec<&str> {
+    let mut found = Vec::new();
+    let mut rest = section;
+    while let Some((limit, _)) = rest.char_indices().nth(PASSAGE_MAX) {
+        let (head, _) = rest.split_at(limit);
+        let after = |mark: &str| Some(head.rfind(mark)? + mark.len());
+        let (passage, next) = rest.split_at(["\n", ". ", "。", " "].into_iter().find_map(after).unwrap_or(limit));
+        found.push(passage);
+        rest = next;
+    }
+    found.push(rest);
+    found
+}
+
 fn spaced(text: &str, most: usize) -> String {
     tokens(text).take(most).map(|(_, word)| word + " ").collect()
 }
 
-/// The start of a text, up to the end of a line or else of a sentence.
-fn start(text: &str, characters: usize) -> &str {
-    let Some((end, _)) = text.char_indices().nth(characters) else { return text };
-    let head = text.get(..end).unwrap_or_default();
-    let end = head.rfind('\n').or_else(|| head.rfind(['.', '!', '?']).map(|at| at + 1));
-    head.get(..end.unwrap_or(0)).unwrap_or_default()
+fn has_figures(text: &str) -> bool {
+    text.contains(char::is_numeric)
+}
+
+fn label(at: usize, source: &Source) -> String {
+    let topic = &source.topic;
+    let kind = match topic.kind {
+        _ if source.is_holiday => "a coming date: give it one post, if it suits the business",
+        _ if topic.is_own() => "the owner's own words",
+        TopicKind::Idea => "the owner's idea for a post, so prefer it",
+        TopicKind::Campaign => "a running campaign's internal brief: give it a post, but don't quote it",
+        TopicKind::Article => "a new article",
+        TopicKind::Trend => "somebody else's news, which interests the audience",
+        TopicKind::TopPost => "an earlier post that did well: use new words",
+        TopicKind::Fact | TopicKind::Audience if topic.url.is_empty() => "a note or a file",
+        TopicKind::Fact | TopicKind::Audience => "a web page",
+    };
+    let days = match source.days {
+        (Some(first), Some(last)) if first == last => format!("; only for {first}"),
+        (Some(first), Some(last)) => format!("; only from {first} to {last}"),
+        (None, Some(last)) => format!("; only until {last}"),
+        _ if topic.url.is_empty() => format!("; written on {}", source.stored),
+        _ => String::new(),
+    };
+    format!("S{} ({kind}{days})", at + 1)
+}
+
+impl Passage {
+    /// The characters that it takes inside a fence, with a gap after it.
+    fn cost(&self) -> usize {
+        length(&fenced("", &self.text)) - length(&fenced("", "")) + length(GAP)
+    }
+}
+
+impl Listed {
+    /// The characters that it takes before any passage is kept.
+    fn cost(&self) -> usize {
+        length(&fenced(&self.label, &format!("{}\n{GAP}", self.title))) + length(BETWEEN_SOURCES)
+    }
+
+    /// `None` if nothing of it is kept.
+    fn shown(&self) -> Option<String> {
+        let mut text = format!("{}\n", self.title);
+        for passage in &self.passages {
+            if passage.is_kept {
+                text.push_str(&passage.text);
+            } else if !text.ends_with(GAP) {
+                text.push_str(GAP);
+            }
+        }
+        self.passages.iter().any(|passage| passage.is_kept).then(|| fenced(&self.label, text.trim()))
+    }
+}
+
+/// Keeps passages by their worth while there is `room`. Of equal ones, each source gives its first ones in turn. Its figures and
+/// its prose take separate turns, so that neither a long story nor a long price list crowds out the other.
+fn keep(listed: &mut [Listed], mut room: usize) {
+    let mut source_costs: BTreeMap<usize, usize> = listed.iter().map(Listed::cost).enumerate().collect();
+    let mut queue = Vec::new();
+    for (at, source) in listed.iter_mut().enumerate() {
+        let mut depths: BTreeMap<(Worth, bool), usize> = BTreeMap::new();
+        for passage in &mut source.passages {
+            let takes_own_turn = passage.has_figures && passage.worth == Worth::Current;
+            let depth = depths.entry((passage.worth, takes_own_turn)).or_default();
+            *depth += passage.cost();
+            queue.push((*depth, at, passage));
+        }
+    }
+    queue.sort_by_key(|(depth, _, passage)| (passage.worth, *depth));
+    for (_, at, passage) in queue {
+        let cost = passage.cost() + source_costs.remove(&at).unwrap_or(0);
+        let Some(left) = room.checked_sub(cost) else { return };
+        room = left;
+        passage.is_kept = true;
+    }
 }
 
 impl Week {
-    /// Each source's text. If they don't all fit, what has been posted goes first, and then the end of the longest ones.
-    pub(super) fn material(&self) -> Vec<String> {
-        let length = |text: &str| text.chars().count();
-        let mut texts: Vec<String> = self.sources.iter().map(|source| source.topic.source.text.clone()).collect();
-        let budget = if self.is_piece { 2 * BUDGET } else { BUDGET };
-        if texts.iter().map(|text| length(text)).sum::<usize>() <= budget {
-            return texts;
+    /// The fenced sources, in at most `room` characters. A source keeps its number wherever it stands.
+    pub(super) fn material(&self, room: usize) -> String {
+        let mut listed = self.listed();
+        keep(&mut listed, room);
+        listed.iter().filter_map(Listed::shown).collect::<Vec<_>>().join(BETWEEN_SOURCES)
+    }
+
+    /// Notices come first. The rest are the least used first, and of those the newest.
+    fn listed(&self) -> Vec<Listed> {
+        let used = Used::new(&self.posted);
+        let quotations = self.recent_quotations();
+        let mut ranked = Vec::new();
+        for (at, source) in self.sources.iter().enumerate().filter(|(at, source)| self.is_offered(*at, source)) {
+            let text = visible(&source.topic.source.text);
+            let state = PageState::of(&text);
+            let is_marked = self.is_piece || !self.is_set(at);
+            let mut all = Vec::new();
+            let mut used_bytes = 0;
+            for (section, worth) in self.weighed(at, source, &text, &state, &quotations) {
+                let (shown, bytes) = if is_marked { used.marked(section) } else { (section.trim_end().to_owned(), 0) };
+                let has_figures = has_figures(section);
+                let passage = |text: &str| Passage { text: text.to_owned(), worth, has_figures, is_kept: false };
+                all.extend(passages(&format!("{shown}\n")).into_iter().map(passage));
+                used_bytes += bytes;
+            }
+            // the first source starts by describing the business
+            if let Some(description) = all.first_mut().filter(|first| at == 0 && first.worth != Worth::Over) {
+                description.worth = Worth::Essential;
+            }
+            let used_quarters = (4 * used_bytes).div_ceil(text.len().max(1));
+            let listed = Listed { label: label(at, source), title: visible(&source.topic.source.title), passages: all };
+            ranked.push(((state.notices.is_empty(), !self.is_set(at), used_quarters, Reverse(source.stored)), listed));
         }
+        ranked.sort_by_key(|(rank, _)| *rank);
+        ranked.into_iter().map(|(_, listed)| listed).collect()
+    }
+
+    /// Whether a slot must be about this source.
+    fn is_set(&self, at: usize) -> bool {
+        self.slots.iter().any(|slot| slot.source == Some(at))
+    }
+
+    fn is_offered(&self, at: usize, source: &Source) -> bool {
+        let names_it = |(_, posted): &(_, Topic)| posted.source.text.contains(&source.topic.source.title);
+        let is_spent = source.is_holiday && self.posted.iter().any(names_it);
+        self.is_set(at) || !(is_spent || source.topic.is_own())
+    }
+
+    /// The first words of each recent topic's longest quotation.
+    fn recent_quotations(&self) -> Vec<String> {
         let topics = self.used.iter().chain(self.posted.iter().map(|(_, topic)| topic));
         let lines = topics.filter_map(|topic| topic.source.text.lines().max_by_key(|line| line.len()));
-        let posted: Vec<String> = lines.map(|line| spaced(line, RECOGNISED)).filter(|words| words.len() > 20).collect();
-        for (at, (text, source)) in texts.iter_mut().zip(&self.sources).enumerate() {
-            let is_posted = |section: &str| {
-                let words = spaced(section, usize::MAX);
-                posted.iter().any(|quotation| words.contains(quotation))
-            };
-            let mut sections = sections(text);
-            // the first source describes the business
-            let may_go = sections.len() > 1 || (at > 0 && length(text) <= ONE_TOPIC_MAX);
-            if may_go && !source.topic.is_own() && !posted.is_empty() {
-                sections.retain(|section| !is_posted(section));
-                *text = sections.concat();
-            }
+        lines.map(|line| spaced(line, RECOGNISED)).filter(|words| words.len() >= RECOGNISED_MIN).collect()
+    }
+
+    /// The sections of a source's `text`, each with its worth. The first has the page's `state`.
+    fn weighed<'a>(
+        &self,
+        at: usize,
+        source: &Source,
+        text: &'a str,
+        state: &PageState,
+        quotations: &[String],
+    ) -> Vec<(&'a str, Worth)> {
+        let sections = sections(text);
+        if self.is_set(at) {
+            return sections.into_iter().map(|section| (section, Worth::Essential)).collect();
         }
-        // a short source leaves the rest of its share to the longer ones
-        let mut shortest_first: Vec<&mut String> = texts.iter_mut().collect();
-        shortest_first.sort_by_cached_key(|text| length(text));
-        let (mut room, count) = (budget, shortest_first.len());
-        for (done, text) in shortest_first.into_iter().enumerate() {
-            let kept = start(text, room / (count - done));
-            room -= length(kept);
-            if kept.len() < text.len() {
-                *text = format!("{kept}\n{GAP}");
-            }
-        }
-        texts
+        let has_one_topic_each = sections.len() > 1 || length(text) <= PASSAGE_MAX;
+        let is_posted = |section: &str| {
+            let words = spaced(section, usize::MAX);
+            quotations.iter().any(|quotation| words.contains(quotation))
+        };
+        // an article's date is no event's
+        let may_be_over = source.topic.kind == TopicKind::Fact && state.published.is_none();
+        let is_over = |section: &str| may_be_over && self.is_past_event(section, source.stored);
+        let is_all_over = names_past_year(&source.topic.source.title, self.today)
+            && sections.iter().copied().any(is_over)
+            && self.last_day(text, source.stored).is_none_or(|day| day < self.today);
+        let has_warning = !(state.notices.is_empty() && state.sold_out.is_empty());
+        let is_background = state.is_small_print || is_old_article(state, self.today);
+        let worth = |position: usize, section: &str| match () {
+            () if position == 0 && has_warning => Worth::Essential,
+            () if is_all_over || (has_one_topic_each && is_over(section)) => Worth::Over,
+            () if is_background => Worth::Background,
+            () if has_one_topic_each && is_posted(section) => Worth::Posted,
+            () => Worth::Current,
+        };
+        sections.into_iter().enumerate().map(|(position, section)| (section, worth(position, section))).collect()
+    }
+
+    /// Whether a section opens with a date, and all of its dates have passed.
+    fn is_past_event(&self, section: &str, stored: Date) -> bool {
+        let opening: String = section.split_inclusive('\n').take(DATE_LINES).collect();
+        let is_past = |text: &str| self.last_day(text, stored).is_some_and(|day| day < self.today);
+        has_figures(&opening) && is_past(&opening) && is_past(section)
+    }
+
+    fn last_day(&self, text: &str, stored: Date) -> Option<Date> {
+        last_day(text, self.language().unwrap_or("en"), stored)
     }
 }

@@ -8,6 +8,7 @@ pub mod assign;
 mod brief;
 mod check;
 pub mod code;
+pub mod edits;
 mod formats;
 mod json;
 mod layout;
@@ -22,6 +23,7 @@ mod rows;
 mod slot;
 mod support;
 mod values;
+mod wording;
 
 use domain::account::Account;
 use domain::document::plan_memory::Lesson;
@@ -61,6 +63,8 @@ pub struct Week {
     pub lessons: Vec<Lesson>,
     /// How many drafts of a format the user kept, and how many they discarded.
     pub formats: Vec<(Format, usize, usize)>,
+    /// Set by [`edits::show`].
+    edits: Vec<edits::Edit>,
 }
 
 impl Week {
@@ -80,6 +84,7 @@ impl Week {
             published: Vec::new(),
             lessons: Vec::new(),
             formats: Vec::new(),
+            edits: Vec::new(),
         }
     }
 

@@ -7,6 +7,7 @@ mod planned;
 mod retries;
 mod voice;
 mod week_answers;
+mod week_brief;
 mod week_checks;
 mod week_pictures;
 mod week_plan;
