@@ -206,3 +206,52 @@ fn a_slot_in_another_zone_and_a_poll_that_does_not_fit_are_named() {
     }
     assert!(!notes.contains("Terrace"), "{notes}");
 }
+
+fn free_slot(scene: &Scene, at: usize) -> Value {
+    json!({ "when": scene.ask("get_week_brief", json!({ "from": next_week() }))["slots"][at] })
+}
+
+#[test]
+fn a_warning_outlasts_a_new_account_and_an_edit_that_leaves_it_on_the_card() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["linkedin"]);
+    let slots = [0, 1].map(|at| free_slot(&scene, at));
+    let wrong = "The terrace is vegan.";
+    let mut posts = [post(&slots[0], "Terrace", TERRACE), post(&slots[1], "Gifts", VOUCHERS)];
+    posts[0]["text"] = json!(wrong);
+    posts[0]["card"] = json!({ "headline": wrong });
+    posts[1]["text"] = json!("Our gifts are vegan.");
+    posts[1]["card"] = json!({ "headline": "Gifts" });
+    paste(&scene.laptop, &posts);
+    let week = drafts(&scene.laptop);
+    let state = |at: usize| {
+        let draft = drafts(&scene.laptop).remove(at);
+        json!([draft["edited"], list(&draft["problems"]).len()])
+    };
+
+    let account = crate::ada::add_manual(&scene.laptop, "facebook", "bakery");
+    let mut post = stored(&scene.laptop, &week[0]);
+    post["draft"]["targets"].as_array_mut().unwrap().push(json!({ "account": account, "variant": null }));
+    scene.ask("edit_draft", json!({ "post": week[0]["post"], "read": post["version"], "draft": post["draft"] }));
+    assert_eq!(state(0), json!([false, 1]));
+    assert_eq!(scene.ask("list_plan_lessons", json!({}))["edited"], 0);
+
+    edit(&scene.laptop, &week[0], "Come and sit on the terrace.");
+    edit(&scene.laptop, &week[1], "Our gifts are on paper.");
+    assert_eq!([state(0), state(1)], [json!([true, 1]), json!([true, 0])]);
+    assert_eq!(schedule(&scene.laptop, &drafts(&scene.laptop)[..2])["scheduled"], json!([week[1]["post"]]));
+    scene.ask("keep_planned_draft", json!({ "post": week[0]["post"], "kept": true }));
+    assert_eq!(schedule(&scene.laptop, &drafts(&scene.laptop)[..1])["scheduled"], json!([week[0]["post"]]));
+}
+
+#[test]
+fn a_wrong_price_in_the_text_and_on_the_card_is_one_warning() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["linkedin"]);
+    let mut wrong = post(&free_slot(&scene, 0), "Rye", RYE);
+    wrong["text"] = json!("Our seeded rye costs £4.20.");
+    wrong["card"] = json!({ "headline": "Seeded rye", "price": "£4.20" });
+    paste(&scene.laptop, &[wrong]);
+    let draft = drafts(&scene.laptop).remove(0);
+    assert_eq!(json!([draft["problems"], list(&draft["contradictions"]).len()]), json!([[], 1]), "{draft}");
+}

@@ -120,7 +120,7 @@ fn a_planned_draft_keeps_its_problems_and_only_a_chosen_picture_outlasts_the_nex
         let text = Value::from_iter(posts.iter().zip(&slots).map(post)).to_string();
         ask(&app, "import_week_plan", json!({ "persona": persona, "text": text }))
     };
-    let wrong = "Our seeded rye is £4.20.";
+    let wrong = "Our seeded rye is gluten-free.";
     let terrace = "Twenty seats stand beneath an old walnut tree.";
     paste([(wrong, "Our seeded rye costs £5.20"), (terrace, terrace)]);
     let week = drafts(&app);

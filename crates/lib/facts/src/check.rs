@@ -10,7 +10,8 @@ use crate::claims::{Claim, Statements};
 use crate::index::{Index, Source};
 use crate::item::{Match, Post};
 use crate::passages::Passage;
-use crate::subject::Fit;
+use crate::subject::{Fit, Name};
+use crate::values::read;
 use crate::words::{Class, HOURS_TERM, Word, has_digit, slice, words};
 
 /// Passages that are compared with one value, with opening hours, and with one sentence.
@@ -19,6 +20,8 @@ const HOURS_CANDIDATES: usize = 100;
 const SENTENCE_CANDIDATES: usize = 3;
 /// With only a similar name, an amount that is further off is taken to belong to something else.
 const SIMILAR_AMOUNT: f64 = 0.6;
+/// A longer run of unknown words is a clause, not a name.
+const CLAUSE_WORDS_MIN: usize = 4;
 /// A word that more items have in their names, such as "pizza", names none of them.
 const SIMILAR_ITEMS_MAX: usize = 3;
 /// With fewer words in common, a sentence may be about something else.
@@ -147,9 +150,14 @@ impl Index {
             && passages.into_iter().any(|passage| {
                 let mut facts =
                     self.statements(passage).claims.iter().filter(|fact| fact.kind == claim.kind).peekable();
-                facts.peek().is_some()
+                let is_copy = facts.peek().is_some()
                     && facts.all(|fact| claim.agrees(&fact.value))
-                    && named.is_subset(&names(&passage.text))
+                    && named.is_subset(&names(&passage.text));
+                // such a number's subject is a guess, so it is enough that a passage on the same things has it
+                is_copy
+                    || (claim.is_bare_number()
+                        && read(&passage.text, None).iter().any(|found| claim.agrees(&found.value))
+                        && named.intersection(&names(&passage.quote())).count() >= QUOTED_NAMES_MIN)
             })
     }
 
@@ -191,7 +199,8 @@ impl Index {
                 false
             }
             (Fit::Same, _) => true,
-            (Fit::Partial, amounts) => is_clear && amounts.is_none_or(|(a, b)| a.min(b) >= SIMILAR_AMOUNT * a.max(b)),
+            (Fit::Partial, amounts) => is_clear && amounts.is_none_or(is_similar),
+            (Fit::Weak, Some(amounts)) => subjects == 1 && is_similar(amounts) && describes(post, claim, fact),
             _ => false,
         };
         let alike = || facts.iter().filter(|(.., fact)| fact.role == claim.role);
@@ -258,6 +267,31 @@ impl Index {
             edited.flat_map(|passage| self.statements(passage).claims.iter().map(move |claim| (passage, claim)));
         claims.map(|(passage, claim)| (claim.subject.key(), slice(&passage.text, claim.span.clone()), claim)).collect()
     }
+}
+
+fn is_similar((one, other): (f64, f64)) -> bool {
+    one.min(other) >= SIMILAR_AMOUNT * one.max(other)
+}
+
+/// Whether a price is that of the fact's item, with unknown words that describe it: "our relaxing massage".
+///
+/// No list can tell those from a variety's name. But a variety usually costs more, and is listed without an article: "Almond
+/// croissant €3.10".
+fn describes(post: &Post<'_>, claim: &Claim, fact: &Claim) -> bool {
+    let Some(item) = fact.subject.likely.first() else { return false };
+    let is_described = |name: &Name| {
+        let has_item = item.is_specific() && item.words().all(|word| name.contains(word) || !word.is_specific());
+        let is_plain = name.tail.is_empty() && !name.words().any(|word| word.is(Class::Variant));
+        // in a language without lists, the whole clause is one run of words
+        let is_clause = name.head.len() >= CLAUSE_WORDS_MIN;
+        let ends_with_item = name.head.last().is_some_and(|word| item.contains(word));
+        let before = post.between(0..name.span.start).rfind(|word| !word.is(Class::Filler));
+        let has_article = before.is_some_and(|word| word.is(Class::Article));
+        let is_cheaper = claim.value.amount() < fact.value.amount();
+        has_item && is_plain && (is_clause || (ends_with_item && (has_article || is_cheaper)))
+    };
+    let is_single_price = claim.kind == Kind::Money && !claim.is_minimum && !claim.subject.is_combined;
+    is_single_price && claim.subject.likely.iter().chain(&claim.subject.probable).any(is_described)
 }
 
 /// A denial holds only under its conditions: "we don't deliver on Sundays" agrees with "we deliver".

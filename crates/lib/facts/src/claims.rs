@@ -11,6 +11,7 @@ use crate::passages::Passage;
 use crate::prices;
 use crate::subject::{Fit, Name, Subject, antecedents, has_article, names};
 use crate::table::SEPARATOR;
+use crate::values::{is_same_price, price};
 use crate::words::{Class, Word, slice, words};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -41,9 +42,16 @@ pub(crate) struct Claim {
 
 impl Claim {
     pub fn agrees(&self, value: &Value) -> bool {
-        let lacks_currency =
-            self.kind == Kind::Money && [&self.value, value].iter().any(|one| one.kind() == Kind::Number);
-        self.value.agrees(value) || (lacks_currency && self.value.amount() == value.amount())
+        self.value.agrees(value) || (self.kind == Kind::Money && is_same_price(&self.value, value))
+    }
+
+    /// A year or a rank, which counts nothing.
+    pub fn is_bare_number(&self) -> bool {
+        self.kind == Kind::Number && self.unit.is_none()
+    }
+
+    fn is_year(&self) -> bool {
+        self.is_bare_number() && self.value.amount().is_some_and(|number| (1500.0..=2100.0).contains(&number))
     }
 
     /// Whether both give the same property under the same conditions, whatever their subjects.
@@ -62,7 +70,7 @@ impl Claim {
                     let same_quantity = self.quantity == fact.quantity || self.quantity.is_some_and(is_listed);
                     same_rate && same_quantity && !differs_in(Kind::Measure)
                 }
-                Kind::Number => self.unit == fact.unit,
+                Kind::Number => self.unit == fact.unit && self.is_year() == fact.is_year(),
                 Kind::Time => !differs_in(Kind::Date) && !differs_in(Kind::Weekday),
                 _ => self.value.comparable(&fact.value),
             }
@@ -70,8 +78,8 @@ impl Claim {
 
     fn new(clause: &Clause<'_>, found: &Fact, subject: Subject) -> Option<Self> {
         let (span, mut value) = (found.span.clone(), found.value.clone());
-        if let Value::Amount(cents, Unit::Measure { dimension: "cent", .. }) = value {
-            value = Value::Amount(cents / 100.0, Unit::None);
+        if let Some((amount, None)) = price(&value) {
+            value = Value::Amount(amount, Unit::None);
         }
         let before: Vec<&Word> = clause
             .before(span.start)
@@ -133,8 +141,7 @@ impl Claim {
 
 /// A year that heads a slide or a line of a timeline dates what follows. It says nothing about the subject above it.
 fn is_year_heading(text: &str, claim: &Claim) -> bool {
-    let is_year = matches!(slice(text, claim.span.clone()).parse::<u16>(), Ok(1500..=2100));
-    if !is_year || claim.kind != Kind::Number || claim.unit.is_some() {
+    if !claim.is_year() {
         return false;
     }
     let lead = words(slice(text, 0..claim.span.start).rsplit('\n').next().unwrap_or_default());

@@ -2,8 +2,9 @@
 
 use std::ops::Range;
 
-use meaning::{Fact, Kind, Unit, Value};
+use meaning::{Fact, Kind};
 
+use crate::values::{is_inside, read};
 use crate::words::{Class, Word, slice, words};
 
 #[derive(Debug)]
@@ -77,7 +78,8 @@ impl Clause<'_> {
 
 /// A table's row is one clause.
 pub(crate) fn split(text: &str, is_row: bool) -> Vec<Clause<'_>> {
-    let (mut words, mut values) = (words(text), crate::hours::values(text));
+    let mut words = words(text);
+    let mut values = read(text, None);
     values.retain(|found| !is_part_of_name(text, found, &words));
     words.retain(|word| !is_inside(&values, word.span.start));
     // a date's year isn't a number of its own
@@ -86,7 +88,6 @@ pub(crate) fn split(text: &str, is_row: bool) -> Vec<Clause<'_>> {
             && year.span.start <= date.span.end + 2
             && year.span.len() == 4
     });
-    read_bare_times(text, &words, &mut values);
     if is_row {
         return vec![Clause { text, sentence: 0..text.len(), words, values, is_row }];
     }
@@ -133,34 +134,6 @@ pub(crate) fn split(text: &str, is_row: bool) -> Vec<Clause<'_>> {
 /// Anything longer is a list of figures or words, not a statement.
 const VALUES_MAX: usize = 24;
 const WORDS_MAX: usize = 120;
-
-/// The numbers of "open until 6" and "Monday 9–17" are times.
-fn read_bare_times(text: &str, words: &[Word], values: &mut [Fact]) {
-    let mut previous: Option<Fact> = None;
-    for found in values {
-        let (before, after) = words.split_at(words.partition_point(|word| word.span.start < found.span.start));
-        if let Value::Amount(number @ 0.0..=24.0, Unit::None) = found.value {
-            let leads = [Class::Preposition, Class::End, Class::Link, Class::Stop];
-            let anchor = before.iter().rev().take(3).find(|word| !word.is_any(&leads));
-            let follows_day = previous.as_ref().is_some_and(|last| {
-                matches!(last.value.kind(), Kind::Weekday | Kind::Time)
-                    && anchor.is_none_or(|word| word.span.start < last.span.start)
-                    && !slice(text, last.span.end..found.span.start).contains(['.', '!', '?', '\n'])
-            });
-            let counts =
-                after.first().is_some_and(|word| word.is_name() && slice(text, found.span.end..word.span.start) == " ");
-            if !counts && (follows_day || anchor.is_some_and(|word| word.is_any(&[Class::Open, Class::Close]))) {
-                let minutes = (number.trunc() * 60.0 + number.fract() * 100.0).round() as u32 % 1_440;
-                found.value = Value::Time { minutes, ambiguous: number < 13.0 };
-            }
-        }
-        previous = Some(found.clone());
-    }
-}
-
-fn is_inside(values: &[Fact], at: usize) -> bool {
-    values.get(values.partition_point(|found| found.span.end <= at)).is_some_and(|found| found.span.contains(&at))
-}
 
 /// "Blend 7" and "V60", but not "code SPRING10".
 fn is_part_of_name(text: &str, found: &Fact, words: &[Word]) -> bool {

@@ -8,6 +8,7 @@ use crate::check::{Conflict, ConflictKind};
 use crate::clauses::Clause;
 use crate::passages::Passage;
 use crate::subject::{Name, names};
+use crate::values;
 use crate::words::{Class, Word, slice, words};
 
 const ALL_DAYS: u8 = 0x7F;
@@ -64,7 +65,8 @@ pub(crate) fn is_value(line: &str) -> bool {
     }
     let is_closed = || matches!(words(line).as_slice(), [word] if word.is(Class::Close));
     let has_only_times = || {
-        let (values, words) = (values(line), words(line));
+        let values = values::read(line, None);
+        let words = words(line);
         let is_outside = |word: &&Word| values.iter().all(|found| !found.span.contains(&word.span.start));
         let is_hour = |found: &Fact| matches!(found.value, Value::Time { .. } | Value::Amount(0.0..=24.0, Unit::None));
         values.iter().all(is_hour) && !words.iter().filter(is_outside).any(Word::is_name)
@@ -76,30 +78,7 @@ pub(crate) fn is_value(line: &str) -> bool {
 pub(crate) fn is_label(line: &str) -> bool {
     let is_day = |found: &Fact| matches!(found.value.kind(), Kind::Weekday | Kind::Date);
     line.len() <= LABEL_MAX
-        && (values(line).iter().any(is_day) || words(line).iter().any(|word| word.is(Class::Holiday)))
-}
-
-/// A text's values, with the short days that could also be words: "So 9–12" and the first of "Sat and Sun".
-pub(crate) fn values(text: &str) -> Vec<Fact> {
-    let is_day = |found: &Fact| found.value.kind() == Kind::Weekday;
-    let mut values = meaning::values(text, None);
-    let words = words(text);
-    for (at, word) in words.iter().enumerate().filter(|(_, word)| (2..=3).contains(&word.span.len())) {
-        let Some(next) = words.iter().skip(at + 1).find(|next| !next.is(Class::Conjunction)) else { break };
-        let position = values.partition_point(|found| found.span.end <= word.span.start);
-        let leads = values.get(position).filter(|found| found.span.start == next.span.start);
-        let (short, gap) = (slice(text, word.span.clone()), slice(text, word.span.end..next.span.start));
-        let starts_hours = at == 0
-            && (leads.is_some_and(|found| found.value.kind() == Kind::Time) || next.is(Class::Close))
-            && !gap.contains(',');
-        let starts_list = leads.is_some_and(is_day) && !gap.trim().is_empty() && !gap.contains(['.', '!', '?', '\n']);
-        let is_unread = values.get(position).is_none_or(|found| found.span.start >= word.span.end);
-        if (starts_hours || starts_list) && is_unread && short.starts_with(char::is_uppercase) {
-            let day = ["en", "de"].into_iter().flat_map(|language| meaning::values(short, Some(language))).find(is_day);
-            values.splice(position..position, day.map(|day| Fact { span: word.span.clone(), ..day }));
-        }
-    }
-    values
+        && (values::read(line, None).iter().any(is_day) || words(line).iter().any(|word| word.is(Class::Holiday)))
 }
 
 fn is_state(word: &Word) -> bool {

@@ -17,6 +17,7 @@ mod questions;
 pub mod read;
 mod subject;
 mod table;
+pub mod values;
 mod words;
 
 pub use self::check::{Conflict, ConflictKind, replaced_values, uses};

@@ -19,6 +19,7 @@ use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
 
+use super::doubts::Doubts;
 use super::stored::{self, Entry};
 use super::{DAY_S, runs};
 
@@ -56,6 +57,7 @@ pub(super) async fn views(engine: &Engine, entries: &[Entry]) -> Result<Vec<Plan
         networks.dedup();
         let statements = domain::shown::statements(draft, &texts);
         let contradictions = fact_conflicts(engine, Some(entry.persona), &statements).await?;
+        let Doubts { problems, warnings, contradictions } = Doubts::of(entry, &texts, contradictions);
         views.push(PlannedDraftView {
             post: entry.post.id,
             persona: entry.persona,
@@ -71,8 +73,8 @@ pub(super) async fn views(engine: &Engine, entries: &[Entry]) -> Result<Vec<Plan
             model: Some(proposal.model.clone()).filter(|model| !model.is_empty()),
             edited,
             kept: entry.planned.kept,
-            problems: if edited { Vec::new() } else { proposal.problems.clone() },
-            warnings: if edited { Vec::new() } else { proposal.warnings.clone() },
+            problems,
+            warnings,
             contradictions,
         });
     }

@@ -8,6 +8,7 @@ mod brief;
 mod capable;
 mod commands;
 mod compose;
+mod doubts;
 mod events;
 mod fill;
 mod import;

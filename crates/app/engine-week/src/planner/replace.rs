@@ -37,7 +37,7 @@ async fn replace_planned_draft(call: &Call, command: ReplacePlannedDraft) -> Res
 /// The draft as it is now. The model may have written it meanwhile, but what a person typed or kept must not be overwritten.
 async fn unchanged(engine: &Engine, asked: &Entry) -> Result<Entry, ApiError> {
     let entry = stored::open(engine, asked.post.id).await?;
-    let is_changed_by_hand = entry.is_edited() || entry.has_chosen_picture || entry.is_renamed;
+    let is_changed_by_hand = entry.is_changed() || entry.has_chosen_picture || entry.is_renamed;
     let is_newly_reserved =
         (entry.planned.kept && !asked.planned.kept) || (entry.is_reserved() && !asked.is_reserved());
     if (is_changed_by_hand && entry.post.draft != asked.post.draft) || is_newly_reserved {

@@ -103,7 +103,8 @@ async fn obstacle(call: &Call, entry: &Entry, others: &[Entry]) -> Result<Option
         );
         return Ok(Some(ApiError { message, ..PlanProblem::NeedsReview.into() }));
     }
-    if view.needs_review() {
+    // `needs_review` takes any edit for a review
+    if view.needs_review() || !(view.kept || view.problems.is_empty()) {
         return Ok(Some(PlanProblem::NeedsReview.into()));
     }
     if !view.kept {

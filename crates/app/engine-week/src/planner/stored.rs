@@ -94,8 +94,20 @@ impl Entry {
         self.post.deleted && self.post.schedule.is_none()
     }
 
-    pub(super) fn is_edited(&self) -> bool {
+    /// Its words, pictures or accounts are no longer the proposed ones.
+    pub(super) fn is_changed(&self) -> bool {
         self.proposal.hash != Proposal::hash_of(&self.post.draft)
+    }
+
+    /// It is changed by more than added accounts. Those are the last of its targets, and have no text of their own.
+    pub(super) fn is_edited(&self) -> bool {
+        let mut draft = self.post.draft.clone();
+        while self.proposal.hash != Proposal::hash_of(&draft) {
+            if draft.targets.pop_if(|last| last.variant.is_none()).is_none() {
+                return true;
+            }
+        }
+        false
     }
 
     /// It was sent to the client, commented on, restored or once scheduled.
@@ -103,9 +115,9 @@ impl Entry {
         self.was_sent || self.reserved.is_some() || !self.post.deliveries.is_empty()
     }
 
-    /// Nobody has kept, reserved, edited, renamed or discarded it, or chosen its picture.
+    /// Nobody has kept, reserved, changed, renamed or discarded it, or chosen its picture.
     pub(super) fn is_untouched(&self) -> bool {
-        let is_changed = self.is_edited() || self.has_chosen_picture || self.is_renamed;
+        let is_changed = self.is_changed() || self.has_chosen_picture || self.is_renamed;
         self.is_open() && !self.planned.kept && !is_changed && !self.is_reserved()
     }
 

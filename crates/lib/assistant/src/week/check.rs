@@ -4,30 +4,34 @@ use domain::assist::{Problem, Source as Text};
 use domain::document::planned_draft::{Format, Topic, TopicKind};
 use domain::post::Draft;
 use domain::text::phrases::Words;
+use facts::page_state::PageState;
 use jiff::civil::Date;
-use meaning::{Change, Difference, Keep, Subject, Value};
+use meaning::Value;
 
 use super::names::Names;
+use super::recheck::words_of;
+use super::rows::Rows;
+use super::statements::Statements;
 use super::support::{Evidence, Index, spaced};
 use super::values::Values;
 use super::{Post, Week, marks};
-use crate::by_rules::{last_day, shortened};
+use crate::by_rules::{Standing, last_day, shortened};
 use crate::check::{is_garbled, wrong_language};
 use crate::links::References;
 use crate::words::{cut, is_near_copy};
 
-/// Nobody reads more.
-const PROBLEMS_MAX: usize = 6;
+/// Each stays until its words go, so more are kept than are shown at once.
+const PROBLEMS_MAX: usize = 12;
 /// Of a post's marks, so many are looked for in the material.
 const MARKS_MAX: usize = 50;
 /// Characters of one text that are compared. A longer one fails its networks' limits.
 const TEXT_MAX: usize = 5_000;
+/// Of a post's texts, so many are compared one by one.
+const TEXTS_MAX: usize = 20;
 /// Characters between quotation marks from which they are somebody's words rather than a name.
 const QUOTED_MIN: usize = 30;
 /// Characters at the start of the first source, which describe the business.
 const DESCRIPTION_MAX: usize = 300;
-/// In German, a shorter word after "in" is more often a noun than a place.
-const PLACE_MIN: usize = 6;
 
 #[derive(Debug, Clone)]
 #[non_exhaustive]
@@ -50,6 +54,7 @@ pub struct Checker<'a> {
     general: String,
     /// The links, addresses and mentions that the business itself gives.
     references: References,
+    standing: Standing,
 }
 
 impl std::fmt::Debug for Checker<'_> {
@@ -71,65 +76,83 @@ impl<'a> Checker<'a> {
             [topic.source.link.as_str(), if topic.kind == TopicKind::Trend { "" } else { &topic.source.text }]
         });
         let references = References::of(&given.chain([week.site.as_str()]).collect::<Vec<_>>().join("\n"));
-        Self { week, index: Index::new(&week.sources, &own), own, general, references }
+        let texts = week.sources.iter().map(|source| source.topic.source.text.as_str());
+        let standing = Standing::of(texts, week.language().unwrap_or("en"), week.today);
+        Self { week, index: Index::new(&week.sources, &own), own, general, references, standing }
     }
 
     /// `day` is when it goes out. `others` are the plan's earlier posts.
     pub fn check(&self, post: &Post, day: Date, others: &[&str]) -> Checked {
         let evidence = self.index.evidence(&post.support, post.source);
         let source = evidence.source.and_then(|at| self.week.sources.get(at));
-        let (language, stored) = (self.week.language(), source.map_or(self.week.today, |source| source.stored));
-        let last = |text: &str| last_day(text, language.unwrap_or("en"), stored);
+        let stored = source.map_or(self.week.today, |source| source.stored);
+        let last = |text: &str| last_day(text, self.week.language().unwrap_or("en"), stored);
         let event = last(&evidence.quotations.join("\n")).or_else(|| last(&evidence.near));
+        let words = cut(&post.words(), 2 * TEXT_MAX);
 
         let marks = self.marks(post);
-        let mut problems: Vec<Problem> = evidence.unknown.iter().map(|words| invented(words)).collect();
-        problems.extend(
-            (post.support.is_empty() || (source.is_none() && problems.is_empty())).then(|| invented(&post.text)),
-        );
-        let values = Values::new(&self.index, &evidence, language, (day, event));
-        let names = Names::new(&self.index, &evidence, &self.own, &self.general, language);
-        for text in post.texts().map(|text| cut(text, TEXT_MAX)) {
-            problems.extend([values.problems(&text), names.problems(&text)].concat());
-        }
-        let words = cut(&post.words(), 2 * TEXT_MAX);
-        problems.extend(self.differences(&words, &evidence, &names));
-        problems.extend(self.misquotations(post, &evidence, &names));
+        let mut problems: Vec<Problem> = marks.iter().map(|mark| invented(mark)).collect();
+        problems.extend(self.unsupported(post, &words, &evidence, (day, event)));
+        // these name whole passages, and so come after the problems that name one word of them
+        problems.extend(evidence.unknown.iter().map(|words| invented(words)));
+        let has_no_source = post.support.is_empty() || (source.is_none() && evidence.unknown.is_empty());
+        problems.extend(has_no_source.then(|| invented(&post.text)));
+        // the owner's own words may say that it is back
+        let is_sites_offer = post.format == Some(Format::Offer) && !source.is_some_and(|source| source.topic.is_own());
+        problems.extend(self.sold_out(&words).filter(|_| is_sites_offer));
         problems.extend(self.wrong_photo(post.photo, &words));
         for ((headline, text), photo) in post.slides.iter().zip(&post.slide_photos) {
             problems.extend(self.wrong_photo(*photo, &cut(&format!("{headline}\n{text}"), TEXT_MAX)));
         }
         problems.extend(self.form(post, &words, others));
 
-        let date = meaning::values(&words, language).into_iter().find(|fact| matches!(fact.value, Value::Date { .. }));
-        let is_announced = matches!(post.format, Some(Format::Event | Format::Reminder | Format::Offer) | None);
-        // a story may name a past date, but then with its year
-        let is_dateless = |event: &Date| date.is_some() && !words.contains(&event.year().to_string());
-        // the owner has just told it, so a date that was over by then is no forgotten announcement
-        let is_fresh = !self.week.is_piece && source.is_some_and(|source| source.topic.is_own());
-        let is_current = |event: &Date| {
-            let is_this_week = |fact: &meaning::Fact| matches!(fact.value, Value::Period("this week" | "next week"));
-            let in_week = stored.iso_week_date().week() == day.iso_week_date().week();
-            *event < stored || (in_week && meaning::values(&evidence.near, language).iter().any(is_this_week))
-        };
-        let past = event
-            .filter(|event| !(is_fresh && is_current(event)))
-            .filter(|event| is_announced || is_dateless(event))
-            .into_iter()
-            .chain(source.and_then(|source| source.days.1));
-        let past = past.min().filter(|last| *last < day);
+        let is_date = |fact: &meaning::Fact| matches!(fact.value, Value::Date { .. });
+        let date = meaning::values(&words, self.week.language()).into_iter().find(is_date);
+        let announced = event.filter(|event| announces(post, &words, date.as_ref(), *event));
+        let announced = announced.filter(|event| !self.is_owners_news(&evidence, *event, day));
+        let past = announced.into_iter().chain(source.and_then(|source| source.days.1)).min();
+        let past = past.filter(|last| *last < day);
         if let Some(past) = past {
-            problems.push(invented(
-                &date.and_then(|date| words.get(date.span).map(str::to_owned)).unwrap_or(past.to_string()),
-            ));
+            let written = date.and_then(|date| words.get(date.span));
+            problems.push(invented(written.unwrap_or(&past.to_string())));
         }
-        let mut listed = Vec::new();
-        for problem in marks.iter().map(|mark| invented(mark)).chain(problems) {
-            if !listed.contains(&problem) && listed.len() < PROBLEMS_MAX {
-                listed.push(problem);
-            }
+        Checked { topic: self.topic(post, &evidence), problems: without_repeats(problems), past, marks }
+    }
+
+    /// The statements, values, names and quotations that the evidence lacks. `days` are the post's and its event's.
+    fn unsupported(&self, post: &Post, words: &str, evidence: &Evidence, days: (Date, Option<Date>)) -> Vec<Problem> {
+        let language = self.week.language();
+        let rows = Rows::new(&evidence.near, language);
+        let values = Values::new(&self.index, evidence, &rows, language, days);
+        let names = Names::new(&self.index, evidence, words, &self.own, &self.general, language);
+        let business = format!("{}\n{}", self.own, self.general);
+        let statements = Statements::new(&self.index, evidence, &names, &business, language);
+
+        let mut problems = statements.problems(words);
+        // a comparison reports a statement once, but the card may repeat it in other words
+        let has_wrong_statement = !problems.is_empty();
+        for text in post.texts().take(TEXTS_MAX).filter(|_| has_wrong_statement) {
+            problems.extend(statements.problems(&cut(text, TEXT_MAX)));
         }
-        Checked { topic: self.topic(post, &evidence), problems: listed, past, marks }
+        for text in post.texts().map(|text| cut(text, TEXT_MAX)) {
+            problems.extend(values.problems(&text));
+            problems.extend(names.problems(&text));
+        }
+        for text in read_together(post) {
+            problems.extend(rows.problems(&cut(&text, TEXT_MAX)));
+        }
+        problems.extend(self.misquotations(post, evidence, &names));
+        problems
+    }
+
+    /// Whether the owner has just told of the event. A date that was over by then is no forgotten announcement.
+    fn is_owners_news(&self, evidence: &Evidence, event: Date, day: Date) -> bool {
+        let source = evidence.source.and_then(|at| self.week.sources.get(at));
+        let Some(source) = source.filter(|source| !self.week.is_piece && source.topic.is_own()) else { return false };
+        let is_this_week = |fact: &meaning::Fact| matches!(fact.value, Value::Period("this week" | "next week"));
+        let in_week = source.stored.iso_week_date().week() == day.iso_week_date().week();
+        event < source.stored
+            || (in_week && meaning::values(&evidence.near, self.week.language()).iter().any(is_this_week))
     }
 
     /// The marks that a chat has left in the post. Brackets that the material has too are none.
@@ -158,34 +181,6 @@ impl<'a> Checker<'a> {
             shortened(if from.origin.is_empty() { &from.source.title } else { &from.origin }, Draft::TITLE_MAX);
         let (url, reason) = (from.url.clone(), from.reason.clone());
         Topic { source, origin, url, reason, ..*from }
-    }
-
-    /// Reversed statements, new promises, swapped values and replaced names.
-    fn differences(&self, words: &str, evidence: &Evidence, names: &Names<'_>) -> Vec<Problem> {
-        let read = |text| meaning::Text::new(text, self.week.language());
-        let page = cut(evidence.source.map_or("", |source| self.index.text(source)), 2 * TEXT_MAX);
-        let (original, written) = (read(&evidence.near), read(words));
-        let background = [read(&evidence.around), read(&self.own), read(&page)];
-        let problem = |Difference { subject, change, certain }| match (subject, change) {
-            (Subject::Promise, Change::Added(span)) if certain => Some(invented(written.quote(&span))),
-            (Subject::Name, Change::Replaced(_, span))
-                if !certain && (span.len() < PLACE_MIN || names.is_known(written.quote(&span))) =>
-            {
-                None
-            }
-            (Subject::Name, Change::Replaced(from, to)) => {
-                Some(Problem::Changed { from: cut(original.quote(&from), 100), to: cut(written.quote(&to), 100) })
-            }
-            (Subject::Negation | Subject::Promise, Change::Replaced(from, to)) if certain => {
-                Some(Problem::Changed { from: cut(original.quote(&from), 100), to: cut(written.quote(&to), 100) })
-            }
-            (_, Change::Swapped(first, second)) if certain => Some(Problem::Swapped {
-                first: cut(written.quote(&first), 100),
-                second: cut(written.quote(&second), 100),
-            }),
-            _ => None,
-        };
-        meaning::compare(&original, &background, &written, Keep::Nothing).into_iter().filter_map(problem).collect()
     }
 
     /// Somebody's words must be exactly theirs.
@@ -222,6 +217,13 @@ impl<'a> Checker<'a> {
         };
         let is_stranger = |author: &&str| is_stranger(author) || is_other(author);
         wrong.chain(author.map(String::as_str).filter(is_stranger)).map(invented).collect()
+    }
+
+    /// The problem quotes the line that marks the product in the facts.
+    fn sold_out(&self, words: &str) -> Option<Problem> {
+        let name = self.standing.sold_out_in(words)?;
+        let state = PageState { sold_out: vec![name.to_owned()], ..PageState::default() };
+        Some(Problem::Changed { from: cut(&state.mark(""), 100), to: cut(name, 100) })
     }
 
     /// Words about one person with the photo of another.
@@ -261,4 +263,40 @@ impl<'a> Checker<'a> {
 
 fn invented(words: &str) -> Problem {
     Problem::Invented { text: cut(words.trim(), 100) }
+}
+
+/// The text, its short form, the card and each slide. A headline says what the values below it belong to.
+fn read_together(post: &Post) -> Vec<String> {
+    let (above, below): (Vec<_>, Vec<_>) =
+        post.card.iter().partition(|(id, _)| matches!(id.as_str(), "text" | "headline"));
+    // the headline is nearest to the price or the date
+    let card: Vec<&str> = above.into_iter().rev().chain(below).map(|(_, text)| text.as_str()).collect();
+    let slides = post.slides.iter().map(|(headline, text)| format!("{headline}\n{text}"));
+    [post.text.clone(), post.short.clone(), card.join("\n")].into_iter().chain(slides).collect()
+}
+
+/// Whether a reader takes the `event` for a coming one. `date` is the first that the post names.
+fn announces(post: &Post, words: &str, date: Option<&meaning::Fact>, event: Date) -> bool {
+    let has_year = words.contains(&event.year().to_string());
+    let has_only_month = date.is_some_and(|date| matches!(date.value, Value::Date { day: None, .. }));
+    match post.format {
+        Some(Format::Event | Format::Reminder) => true,
+        // "in March 2022" dates an article, and invites nobody
+        Some(Format::Offer) | None => !(has_year && has_only_month),
+        // a story may name a past date, but then with its year
+        Some(_) => date.is_some() && !has_year,
+    }
+}
+
+/// Keeps the first problem about each wording.
+fn without_repeats(problems: Vec<Problem>) -> Vec<Problem> {
+    let mut listed: Vec<Problem> = Vec::new();
+    for problem in problems {
+        let words = words_of(&problem);
+        let is_listed = listed.iter().any(|other| *other == problem || (words.is_some() && words_of(other) == words));
+        if !is_listed && listed.len() < PROBLEMS_MAX {
+            listed.push(problem);
+        }
+    }
+    listed
 }

@@ -75,19 +75,39 @@ impl Post {
 impl Week {
     /// The problem, if another post within three weeks of `day` has this `topic`. `others` are the plan's earlier posts.
     ///
-    /// A campaign has a post every week, and an event may have a reminder.
+    /// A campaign has a post every week, an event may have a reminder, and a poll asks about what another post has told.
     pub fn repeat(&self, post: &Post, topic: &Topic, day: Date, others: &[(Date, Topic)]) -> Option<Problem> {
         let is_reminder = post.format == Some(Format::Reminder)
             && last_day(&topic.source.text, self.language().unwrap_or("en"), self.today).is_some();
-        if is_reminder || topic.kind == TopicKind::Campaign {
+        if is_reminder || !post.poll.is_empty() || topic.kind == TopicKind::Campaign {
             return None;
         }
-        let own = runs(&topic.source.text);
         let is_same = |(then, other): &&(Date, Topic)| {
-            then.until(day).is_ok_and(|span| span.get_days().abs() < REST_DAYS)
-                && 2 * own.intersection(&runs(&other.source.text)).count() > own.len()
+            then.until(day).is_ok_and(|span| span.get_days().abs() < REST_DAYS) && self.is_same_topic(topic, other)
         };
         let (_, other) = self.posted.iter().chain(others).find(is_same)?;
         Some(Problem::TooSimilar { to: cut(&other.source.title, 50) })
+    }
+
+    /// An overview isn't repeated by a post about one of its items, and one sentence may name two topics. But the owner's own
+    /// words get only one post.
+    fn is_same_topic(&self, topic: &Topic, earlier: &Topic) -> bool {
+        let ours = runs(&topic.source.text);
+        let theirs = runs(&earlier.source.text);
+        let shared = ours.intersection(&theirs).count();
+        if 2 * shared <= ours.len() {
+            return false;
+        }
+        let subjects = [topic, earlier].map(|one| self.subject(one));
+        let is_other_subject = subjects.iter().all(|words| !words.is_empty()) && subjects[0].is_disjoint(&subjects[1]);
+        earlier.is_own() || (2 * shared > theirs.len() && !is_other_subject)
+    }
+
+    /// The keywords that a topic's title takes from its quotations.
+    fn subject(&self, topic: &Topic) -> HashSet<String> {
+        let keywords = |text: &str| -> HashSet<String> {
+            meaning::keywords(text, self.language()).into_iter().map(|(_, stem)| stem).collect()
+        };
+        &keywords(&topic.source.title) & &keywords(&topic.source.text)
     }
 }

@@ -17,6 +17,9 @@ const MATCHES_MAX: usize = 200;
 const LINE_REACH: usize = 600;
 /// Bytes of a line beside its quotation, up to which it is one statement.
 const SHORT_LINE: usize = 120;
+/// Letters that two forms of a word share. With no more than these, they may differ in only one.
+const STEM_MIN: usize = 3;
+const ENDING_MAX: usize = 3;
 
 /// Lowercase words and numbers with their places. Scripts without spaces have one for each character.
 pub(super) fn tokens(text: &str) -> impl Iterator<Item = (Range<usize>, String)> {
@@ -41,6 +44,13 @@ pub(super) fn tokens(text: &str) -> impl Iterator<Item = (Range<usize>, String)>
 /// A text's words with a space on either side of each, for finding phrases.
 pub(super) fn spaced(text: &str) -> String {
     tokens(text).fold(" ".to_owned(), |all, (_, word)| all + &word + " ")
+}
+
+/// Whether two lowercase words can be forms of one, in any language: they differ only in a short ending.
+pub(super) fn is_form_of(one: &str, other: &str) -> bool {
+    let stem = one.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
+    let ending = one.chars().count().max(other.chars().count()) - stem;
+    ending == 0 || (stem > STEM_MIN && ending <= ENDING_MAX) || (stem == STEM_MIN && ending == 1)
 }
 
 /// One source, prepared for searching.
@@ -138,7 +148,7 @@ pub(super) struct Evidence {
 
 pub(super) struct Index {
     pages: Vec<Page>,
-    vocabulary: HashSet<String>,
+    vocabulary: BTreeSet<String>,
     /// The words that occur without a capital letter.
     lowercase: HashSet<String>,
 }
@@ -157,12 +167,23 @@ impl Index {
         Self { pages, vocabulary, lowercase }
     }
 
-    pub(super) fn has_word(&self, word: &str) -> bool {
-        self.vocabulary.contains(word)
+    /// The sources' words that start as `word` does, and so may be a form of it.
+    pub(super) fn words_like(&self, word: &str) -> impl Iterator<Item = &str> {
+        let start: String = word.chars().take(STEM_MIN).collect();
+        self.vocabulary.range(start.clone()..).map(String::as_str).take_while(move |other| other.starts_with(&start))
     }
 
     pub(super) fn has_in_lowercase(&self, word: &str) -> bool {
         self.lowercase.contains(&word.to_lowercase())
+    }
+
+    /// Whether a source has the word, with this capital, directly after a lowercase one.
+    pub(super) fn has_inside_sentence(&self, word: &str) -> bool {
+        let inside = format!(" {word}");
+        self.pages.iter().any(|page| {
+            let mut before = page.text.match_indices(&inside).filter_map(|(at, _)| page.text.get(..at));
+            before.any(|before| before.ends_with(char::is_lowercase))
+        })
     }
 
     /// How many sources have these words in a row.

@@ -1,16 +1,22 @@
 //! The prices, dates, times and numbers of a post that its quotations don't have.
 
+use std::ops::Range;
+
 use domain::assist::Problem;
+use facts::values::{follows, read};
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 use meaning::{Fact, Kind, Unit, Value};
 
-use super::rows::Rows;
-use super::support::{Evidence, Index, spaced, tokens};
+use super::rows::{Rows, counted};
+use super::support::{Evidence, Index, is_form_of, spaced, tokens};
 
 const WEEKEND: u8 = 0b110_0000;
 /// A writer may count its own points, as in "three tips".
 const COUNT_MAX: f64 = 10.0;
+/// Letters of a weekday's abbreviation.
+const SHORT_DAY: usize = 3;
+const PHONE_DIGITS_MIN: usize = 7;
 /// Bytes between a weekday and its date.
 const NEAR: usize = 6;
 /// In Chinese, Japanese and Korean, these make a number a date, a time or a price.
@@ -22,29 +28,28 @@ pub(super) struct Values<'a> {
     language: Option<&'a str>,
     near: Vec<Fact>,
     around: Vec<Fact>,
-    rows: Rows<'a>,
+    rows: &'a Rows<'a>,
     /// The post's own day, and that of the event in its quotations.
     days: (Date, Option<Date>),
 }
 
-/// Whether a stated value says no more than a known one. A table's cell may lack the unit of its column.
-pub(super) fn follows(stated: &Value, known: &Value) -> bool {
-    match (stated, known) {
-        (Value::Date { day: Some(_), .. }, Value::Date { day: None, .. }) => false,
-        (Value::Amount(one, ours), Value::Amount(other, theirs)) if [ours, theirs].contains(&&Unit::None) => {
-            one == other
-        }
-        (Value::Time { minutes, .. }, Value::Amount(hour, _))
-        | (Value::Amount(hour, Unit::None), Value::Time { minutes, .. }) => [*minutes, minutes % 720]
-            .iter()
-            .any(|minutes| f64::from(minutes / 60 * 100 + minutes % 60) == (hour * 100.0).round()),
-        (Value::Amount(number, Unit::None), Value::Date { day: Some(day), .. }) => *number == f64::from(*day),
-        _ => stated.agrees(known),
-    }
-}
-
 pub(super) fn weekdays(values: &[Fact]) -> u8 {
     values.iter().fold(0, |all, fact| if let Value::Weekdays(days) = fact.value { all | days } else { all })
+}
+
+/// The groups of digits that read as one long number, as "(020) 555-0142" does.
+fn phone_numbers(text: &str) -> Vec<Range<usize>> {
+    let mut groups: Vec<Range<usize>> = Vec::new();
+    for (place, _) in tokens(text).filter(|(_, word)| word.starts_with(|letter: char| letter.is_ascii_digit())) {
+        let is_joined = |last: &&mut Range<usize>| matches!(text.get(last.end..place.start), Some(" " | "-" | ") "));
+        match groups.last_mut().filter(is_joined) {
+            Some(last) => last.end = place.end,
+            None => groups.push(place),
+        }
+    }
+    let digits = |group: &Range<usize>| text.get(group.clone()).unwrap_or_default().matches(char::is_numeric).count();
+    groups.retain(|group| digits(group) >= PHONE_DIGITS_MIN);
+    groups
 }
 
 fn bit(day: Date) -> u8 {
@@ -55,16 +60,27 @@ impl<'a> Values<'a> {
     pub(super) fn new(
         index: &'a Index,
         evidence: &'a Evidence,
+        rows: &'a Rows<'a>,
         language: Option<&'a str>,
         days: (Date, Option<Date>),
     ) -> Self {
-        let (near, around) = (meaning::values(&evidence.near, language), meaning::values(&evidence.around, language));
-        Self { index, evidence, language, near, around, rows: Rows::new(&evidence.near, language), days }
+        let near = read(&evidence.near, language);
+        let around = read(&evidence.around, language);
+        Self { index, evidence, language, near, around, rows, days }
     }
 
     pub(super) fn problems(&self, text: &str) -> Vec<Problem> {
-        let stated = meaning::values(text, self.language);
+        let stated = read(text, self.language);
+        let phones = phone_numbers(text);
+        let phone_of = |fact: &Fact| {
+            let number = phones.iter().find(|phone| phone.contains(&fact.span.start))?;
+            text.get(number.clone()).filter(|_| fact.value.kind() == Kind::Number)
+        };
         let problem = |fact: &Fact| {
+            if let Some(phone) = phone_of(fact) {
+                // it is often in the footer, which no post quotes
+                return (self.index.count(phone) == 0).then(|| Problem::Invented { text: phone.to_owned() });
+            }
             let to = text.get(fact.span.clone())?.to_owned();
             let is_unused = |known: &&Fact| stated.iter().all(|other| !follows(&other.value, &known.value));
             let mut rivals = self.near.iter().filter(|known| known.value.comparable(&fact.value)).filter(is_unused);
@@ -73,7 +89,7 @@ impl<'a> Values<'a> {
                 None => Problem::Invented { text: to },
             })
         };
-        let is_wrong = |fact: &&Fact| !self.is_supported(text, fact) || self.rows.is_misplaced(text, fact, &stated);
+        let is_wrong = |fact: &&Fact| !self.is_supported(text, fact) || self.rows.stretches(text, fact);
         // a Japanese weekday is one character before this one
         let days = text
             .match_indices('曜')
@@ -90,19 +106,14 @@ impl<'a> Values<'a> {
         let (day, event) = self.days;
         match *value {
             Value::Weekdays(days) => {
-                let quoted = weekdays(&self.near) | event.map_or(0, bit);
+                let quoted = self.quoted_weekdays(text) | event.map_or(0, bit);
                 let rest = text.get(fact.span.end..text.floor_char_boundary(fact.span.end + 40)).unwrap_or_default();
                 let is_date = |next: &Fact| next.span.start <= NEAR && next.value.kind() == Kind::Date;
-                let has_date = event.is_some() && meaning::values(rest, self.language).first().is_some_and(is_date);
+                let has_date = event.is_some() && read(rest, self.language).first().is_some_and(is_date);
                 let others = if has_rival || has_date { 0 } else { weekdays(&self.around) | bit(day) | WEEKEND };
-                // the word lists lack most languages' abbreviations, such as "Lun–Sáb"
-                let is_short = |word: &str| {
-                    tokens(&self.evidence.near).any(|(_, short)| short.chars().count() == 3 && word.starts_with(&short))
-                };
-                let mut names =
-                    tokens(written).map(|(_, word)| word).filter(|word| word.chars().count() > 4).peekable();
-                days & !(quoted | others) == 0
-                    || (!has_rival && names.peek().is_some() && names.all(|name| is_short(&name)))
+                // "everyday" for "every day"
+                let is_one_word = || self.has_quoted(&written.replace(' ', ""));
+                days & !(quoted | others) == 0 || (written.contains(' ') && is_one_word())
             }
             Value::Period("tomorrow") => event.is_none_or(|event| event == day.saturating_add(1.day())),
             Value::Period(_) => true,
@@ -134,14 +145,37 @@ impl<'a> Values<'a> {
                     || (!has_rival && has(&self.around))
                     || neighbours.iter().flatten().any(|words| self.is_phrase(words))
             }
+            // "a year" isn't read as a value
+            Value::Amount(1.0, Unit::Measure { .. }) if !has_rival => {
+                has(&self.around) || tokens(written).last().is_some_and(|(_, unit)| self.has_quoted(&unit))
+            }
             _ if has_rival => false,
             Value::Date { month, day: stated, .. } if i8::try_from(month) == Ok(day.month()) && !has(&self.around) => {
                 stated.is_none_or(|stated| i8::try_from(stated) == Ok(day.day()))
             }
             // the next line may have another item's price
-            Value::Amount(_, Unit::Currency(_)) => spaced(&self.evidence.near).contains(&spaced(written)),
-            _ => has(&self.around) || spaced(&self.evidence.near).contains(&spaced(written)),
+            Value::Amount(_, Unit::Currency(_)) => self.has_quoted(written),
+            _ => has(&self.around) || self.has_quoted(written),
         }
+    }
+
+    fn has_quoted(&self, words: &str) -> bool {
+        spaced(&self.evidence.near).contains(&spaced(words))
+    }
+
+    /// The word lists lack most languages' abbreviations, such as "Lun–Sáb". So the days that `text` names spell them out.
+    fn quoted_weekdays(&self, text: &str) -> u8 {
+        let stated = read(text, self.language).into_iter().filter(|fact| fact.value.kind() == Kind::Weekday);
+        let names: Vec<String> =
+            stated.filter_map(|fact| text.get(fact.span)).flat_map(tokens).map(|(_, word)| word).collect();
+        let mut spelled = self.evidence.near.clone();
+        let shorts = tokens(&self.evidence.near).filter(|(_, word)| word.chars().count() == SHORT_DAY);
+        for (place, short) in shorts.collect::<Vec<_>>().into_iter().rev() {
+            if let Some(name) = names.iter().find(|name| name.starts_with(&short) && **name != short) {
+                spelled.replace_range(place, name);
+            }
+        }
+        weekdays(&self.near) | weekdays(&read(&spelled, self.language))
     }
 
     /// Whether a quoted number has an abbreviation before it, such as "SFr.".
@@ -158,11 +192,22 @@ impl<'a> Values<'a> {
         !meaning::keywords(words, self.language).is_empty() && self.index.count(words) > 0
     }
 
-    /// Whether the quotations give another number for the same thing.
+    /// Whether the quotations give another number for the same thing: before the same noun, or after the same street.
     fn counts_otherwise(&self, text: &str, fact: &Fact) -> bool {
-        let counted = |text: &str, fact: &Fact| tokens(text.get(fact.span.end..)?).next().map(|(_, word)| word);
-        let ours = counted(text, fact);
+        let noun = |text: &str, fact: &Fact| counted(text, fact, self.language).map(|(noun, _)| noun);
+        let name = |text: &str, fact: &Fact| {
+            let word = text.get(..fact.span.start)?.strip_suffix(' ')?.rsplit(char::is_whitespace).next()?;
+            meaning::keywords(word, self.language)
+                .pop()
+                .filter(|_| word.starts_with(char::is_uppercase))
+                .map(|(_, stem)| stem)
+        };
+        let is_same = |ours: Option<String>, theirs: Option<String>| {
+            ours.zip(theirs).is_some_and(|(ours, theirs)| is_form_of(&ours, &theirs))
+        };
+        let near = &self.evidence.near;
         let mut numbers = self.near.iter().filter(|known| known.value.kind() == Kind::Number);
-        ours.is_some() && numbers.any(|known| counted(&self.evidence.near, known) == ours)
+        numbers
+            .any(|known| is_same(noun(text, fact), noun(near, known)) || is_same(name(text, fact), name(near, known)))
     }
 }

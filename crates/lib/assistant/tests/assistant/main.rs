@@ -11,3 +11,4 @@ mod week_brief;
 mod week_checks;
 mod week_pictures;
 mod week_plan;
+mod week_problems;

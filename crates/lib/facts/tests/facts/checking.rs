@@ -133,6 +133,15 @@ fn shuffled() -> impl Strategy<Value = String> {
 proptest! {
     #![proptest_config(seeded())]
     #[test]
+    fn values_are_in_order_and_follow_from_themselves(text in shuffled(), language in prop::option::of("en|de|pl")) {
+        let values = facts::values::read(&text, language.as_deref());
+        prop_assert!(values.is_sorted_by_key(|found| found.span.start));
+        for found in values {
+            prop_assert!(text.get(found.span).is_some() && facts::values::follows(&found.value, &found.value));
+        }
+    }
+
+    #[test]
     fn any_text_gives_short_passages_and_valid_marks(facts in shuffled(), post in shuffled()) {
         let index = index(&facts);
         prop_assert!(index.passages().iter().all(|passage| passage.quote().len() <= 400));
