@@ -11,9 +11,9 @@ use crate::ada::{self, Program, ask};
 use crate::metrics::Computer;
 use crate::teams::{PATIENCE, bakery};
 
-const ABOUT: &str = "<p>We mill rye and spelt between two stones, as we have done for a hundred years.</p>";
+pub(super) const ABOUT: &str = "<p>We mill rye and spelt between two stones, as we have done for a hundred years.</p>";
 
-fn allow(program: &impl Program, exception: &str) {
+pub(super) fn allow(program: &impl Program, exception: &str) {
     ada::change_settings(program, |settings| {
         settings["private_servers"].as_array_mut().unwrap().push(json!(exception))
     });
@@ -28,7 +28,7 @@ fn accept(program: &impl Program, proposal: &Value) -> Value {
     ask(program, "accept_persona", json!({ "proposal": proposal }))
 }
 
-fn each<'a>(list: &'a Value, field: &str) -> Vec<&'a str> {
+pub(super) fn each<'a>(list: &'a Value, field: &str) -> Vec<&'a str> {
     list.as_array().unwrap().iter().map(|one| one.pointer(field).and_then(Value::as_str).unwrap()).collect()
 }
 
@@ -226,21 +226,6 @@ fn a_large_site_is_read_only_in_part() {
 }
 
 #[test]
-fn a_page_with_prices_is_kept_in_any_language_and_the_others_are_named() {
-    let (_folder, _, _, program) = ada::start();
-    let site = Site::empty();
-    let links: String = (0..12).map(|number| format!("<a href=/s{number}>Strona</a>")).collect();
-    site.put("/", 200, format!("<nav>{links}</nav>{ABOUT}"));
-    for number in 0..12 {
-        let own = if number == 11 { "A sack costs 40 zł".to_owned() } else { format!("This is room {number}") };
-        site.put(&format!("/s{number}"), 200, format!("<p>{own}, and we are glad to tell you more when you visit us."));
-    }
-    let proposed = propose(&program, &site);
-    assert!(each(&proposed["proposal"]["facts"], "/text").concat().contains("40 zł"));
-    assert_eq!(each(&proposed["skipped"], "/url"), [8, 9, 10].map(|number| format!("{}s{number}", site.url())));
-}
-
-#[test]
 fn a_site_that_needs_javascript_gives_what_its_head_says() {
     let (_folder, _, _, program) = ada::start();
     let site = Site::empty();
@@ -251,21 +236,6 @@ fn a_site_that_needs_javascript_gives_what_its_head_says() {
     let fields = ["name", "description", "colours", "facts"].map(|field| &proposed["proposal"][field]);
     assert_eq!(json!(fields), json!(["Stone Wheel", description, ["#aa3333"], []]));
     assert_eq!(each(&proposed["skipped"], "/problem"), ["needs_javascript"]);
-}
-
-#[test]
-fn reading_a_site_again_keeps_a_correction() {
-    let (_folder, _, _, program) = ada::start();
-    let site = Site::empty();
-    let publish = |oats: u8| site.put("/", 200, format!("{ABOUT}<p>Rye costs £4.</p><p>Oats cost £{oats}.</p>"));
-    publish(5);
-    let mut proposal = propose(&program, &site)["proposal"].take();
-    proposal["facts"][0]["text"] = json!(proposal["facts"][0]["text"].as_str().unwrap().replace("£4", "£3"));
-    accept(&program, &proposal);
-    publish(6);
-    accept(&program, &propose(&program, &site)["proposal"]);
-    let texts = each(&ask(&program, "list_facts", json!({})), "/text").concat();
-    assert!(texts.contains("Rye costs £3.\nOats cost £6."), "{texts}");
 }
 
 #[test]

@@ -239,8 +239,9 @@ impl Gym {
             ),
             ("save_fact", json!({ "persona": gym, "title": "Prices", "text": "rye zenithfact" })),
             (
-                "accept_persona",
-                json!({ "proposal": { "persona": gym, "name": "zenithname", "url": format!("{url}/zenithwebsite") } }),
+                "accept_website",
+                json!({ "proposal": { "persona": gym, "name": "zenithname", "url": format!("{url}/zenithwebsite") },
+                    "pages": [], "unread": [{ "url": format!("{url}/zenithwebsite/more"), "reason": "not_chosen" }] }),
             ),
             ("save_search", json!({ "for_persona": gym, "query": "zenithsearch", "networks": ["mastodon"] })),
             ("add_competitor", json!({ "for_persona": gym, "handle": format!("{url}/@zenithcompetitor") })),
@@ -251,7 +252,7 @@ impl Gym {
             (
                 "import_week_plan",
                 json!({ "persona": gym, "text": json!({ "business": "zenithproduct ", "posts": [
-                    { "text": "Try our rye.", "support": ["Rye zenithproduct"] },
+                    { "text": "Try our rye. It has caraway.", "support": ["Rye zenithproduct"] },
                 ] }).to_string() }),
             ),
             ("copy_questions", json!({ "persona": gym })),
@@ -263,6 +264,9 @@ impl Gym {
         let pictured = planned.as_array().unwrap().iter().find(|draft| !draft["image"].is_null()).unwrap();
         self.run(owner, "change_photo", json!({ "post": pictured["post"], "photo": logo }));
         self.run(owner, "add_comment", json!({ "post": pictured["post"], "text": "Good" }));
+        let other = planned.as_array().unwrap().iter().find(|draft| draft["post"] != pictured["post"]).unwrap();
+        self.run(owner, "discard_planned_drafts", json!({ "posts": [other["post"]] }));
+        self.run(owner, "explain_discard", json!({ "post": other["post"], "reason": "untrue" }));
     }
 
     /// One rule makes an idea of a feed's item, and one a draft.

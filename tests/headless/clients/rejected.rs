@@ -21,13 +21,14 @@ const WITHOUT_A_ROW: &[&str] = &[
     // They edit a draft or move it through the mutations that the rows use.
     "answer_question import_answers replace_planned_draft discard_planned_drafts schedule_planned_drafts answer_suggested_name
     accept_proposal join_thread shorten_links reorder_instagram_grid render_card render_design next_design change_photo
-    redraw_cards settle_merge settle_refused",
+    redraw_cards settle_merge settle_refused fix_plan_warning save_news delete_news",
     // They need a published post, a message or a scheduler (`approvals/clients.rs` of `domain`, and the delivery simulator).
     "take_down_post edit_published_post cancel_post_edit republish_post schedule_repost reply_to_conversation decide_reply
     sync_remote_schedule abandon_remote_copy",
     // They change accounts, publishing or the team's chains, which a client's answer doesn't depend on.
     "remove_account connect_service switch_to_manual accept_persona pause_automations set_publishing install_plugin remove_plugin
-    enable_plugin allow_plugin save_chain delete_chain review_posts withdraw_review go_away come_back name_client_guests",
+    enable_plugin allow_plugin save_chain delete_chain review_posts withdraw_review go_away come_back name_client_guests
+    accept_website",
     // They open, move, restore or leave a whole workspace, with all of its documents.
     "open_sample leave_sample restore_workspace confirm_restore found_team join_team pair_machine move_to_machine cancel_move
     take_back_workspace open_team leave_team delete_my_account",

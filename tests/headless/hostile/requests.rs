@@ -104,6 +104,7 @@ impl Scene {
             ("search_facts", json!({ "persona": NOBODY, "query": "T", "limit": 1 })),
             ("check_facts", json!({ "persona": NOBODY, "text": "T" })),
             ("list_outdated_posts", json!({})),
+            ("check_upcoming_posts", json!({ "limit": 1 })),
             ("list_audiences", json!({})),
             ("choose_accounts", json!({ "flow": 1, "ids": ["1"] })),
             ("list_option_choices", json!({ "account": NOBODY, "key": "board" })),
@@ -215,6 +216,17 @@ impl Scene {
             ("save_headline_font", json!({ "persona": NOBODY, "family": "T" })),
             ("find_website_fonts", json!({ "url": "" })),
             ("get_persona_brand", json!({ "persona": NOBODY })),
+            (
+                "read_website",
+                json!({ "url": "", "text": "T", "persona": NOBODY, "add": [], "skip_images": true, "job": 1 }),
+            ),
+            (
+                "accept_website",
+                json!({ "proposal": { "persona": NOBODY, "name": "N" }, "pages": [{ "url": "U", "lines": [1] }],
+                    "unread": [{ "url": "U", "reason": "not_chosen" }] }),
+            ),
+            ("get_website", json!({ "persona": NOBODY })),
+            ("refresh_website", json!({ "persona": NOBODY, "add": [], "job": 1 })),
             ("propose_persona", json!({ "url": "", "text": "T", "persona": NOBODY, "job": 1 })),
             (
                 "accept_persona",

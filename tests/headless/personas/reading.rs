@@ -29,7 +29,7 @@ const UNSCOPED: &str = "
     list_oauth_apps list_webhooks list_webhook_deliveries get_plan get_subscription preview_plan_change get_brand
     get_white_label list_client_links get_phone_link list_guests list_guest_links list_audit export_audit
     get_conversation list_conversation_viewers get_job_log save_images get_machine_backup get_alarms get_phone_posts
-    preview_posts_change get_headline_font find_cards get_file_texts list_countries
+    preview_posts_change get_headline_font get_website find_cards get_file_texts list_countries
     get_look preview_look get_card_design list_cards_to_redraw get_suggested_name";
 
 /// They need a model or a file.
@@ -94,8 +94,18 @@ fn no_reading_command_shows_another_personas_part_of_the_sample() {
     let following = TABLE.iter().filter(|row| matches!(row.access, Access::Reads(_)) && follows_persona(row.name));
     for name in following.map(|row| row.name).filter(|name| !NOT_RUN.contains(name)) {
         // lessons and briefs exist only for one persona at a time
-        let baseline = if ["list_plan_lessons", "list_questions", "get_dates", "preview_review", "get_week_brief"]
-            .contains(&name)
+        let baseline = if [
+            "list_plan_lessons",
+            "list_plan_warnings",
+            "get_second_reading",
+            "list_plan_feedback",
+            "list_questions",
+            "list_news",
+            "get_dates",
+            "preview_review",
+            "get_week_brief",
+        ]
+        .contains(&name)
         {
             &shop["id"]
         } else {

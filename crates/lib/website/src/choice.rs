@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 use url::Url;
 
 use crate::dom::{BODY, Dom, Node};
-use crate::links::{self, LINKS_MAX, Subject};
+use crate::links::{self, LINKS_MAX, Link, Subject};
 use crate::{Page, clutter};
 
 /// Where a link is, the most prominent first.
@@ -41,6 +41,15 @@ pub(crate) fn reached(page: &Page, pages: &[Page]) -> Option<(Subject, Place)> {
     let all = pages.iter().flat_map(|from| from.links.iter().map(move |link| (link, from.place_of(link))));
     let own = all.filter(|(link, _)| link.url.path().trim_end_matches('/') == path);
     own.map(|(link, place)| (link.subject, place)).reduce(|one, other| (one.0.min(other.0), one.1.min(other.1)))
+}
+
+/// The pages' link to a URL, which has a file's title. Without one, only the URL tells what it is.
+pub fn link_to(url: &Url, pages: &[Page]) -> Link {
+    let known = pages.iter().flat_map(|page| &page.links).find(|link| link.url == *url);
+    known.cloned().unwrap_or_else(|| {
+        let is_pdf = url.path().to_ascii_lowercase().ends_with(".pdf");
+        Link { url: url.clone(), text: String::new(), subject: Subject::Other, is_pdf }
+    })
 }
 
 /// Whether a page was read although no link said what it is about. A better one may take its place.

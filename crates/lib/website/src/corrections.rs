@@ -2,24 +2,29 @@
 //!
 //! It is a three-way merge of lines. Where a person and the site changed the same line, the site's is the newer one and wins.
 
+use std::collections::{HashMap, HashSet};
 use std::ops::Range;
 
 /// The most pairs of lines that are compared, after the equal start and end of two texts.
 const PAIRS_MAX: usize = 4_000_000;
 
 /// A text as it was read from its page: a hash of each line. It is stored, so the hash must not change.
-pub type Reading = Vec<u64>;
+pub type Reading = Vec<u32>;
 
 pub fn reading(text: &str) -> Reading {
-    // FNV-1a
-    let step = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-    text.lines().map(|line| line.trim().bytes().fold(0xcbf2_9ce4_8422_2325, step)).collect()
+    text.lines().map(hash).collect()
+}
+
+/// FNV-1a.
+fn hash(line: &str) -> u32 {
+    let step = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
+    line.trim().bytes().fold(0x811c_9dc5, step)
 }
 
 /// The `new` text with what was corrected in the `stored` one.
 ///
-/// `earlier` are the page's last readings, the newest first. The stored text comes from the one that is most like it, which
-/// is an older one after an undo. Without any, nothing tells a correction from the site's change, and `new` stays as it is.
+/// `earlier` are the page's last readings, one for each computer that read it offline. The stored text comes from the one that
+/// is most like it. Without any, nothing tells a correction from the site's change, and `new` stays as it is.
 pub fn carried_over(earlier: &[Reading], stored: &str, new: &str) -> String {
     let mine = Version::of(stored);
     let theirs = Version::of(new);
@@ -39,6 +44,39 @@ pub fn carried_over(earlier: &[Reading], stored: &str, new: &str) -> String {
     merged.join("\n")
 }
 
+/// The lines that a new reading changed in a stored text. A line that only moved isn't listed.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Changes {
+    pub added: Vec<String>,
+    pub removed: Vec<String>,
+    /// The removed lines that a person had written.
+    pub overruled: Vec<String>,
+}
+
+/// Compares a stored text `before` and `after` a new reading. `earlier` is as in [`carried_over`].
+pub fn changes(earlier: &[Reading], before: &str, after: &str) -> Changes {
+    let read: HashSet<&u32> = earlier.iter().flatten().collect();
+    let was_read = |line: &String| earlier.is_empty() || read.contains(&hash(line));
+    let (removed, overruled) = surplus(before, after).into_iter().partition(was_read);
+    Changes { added: surplus(after, before), removed, overruled }
+}
+
+/// The lines with words or numbers that `text` has more often than `other`.
+fn surplus(text: &str, other: &str) -> Vec<String> {
+    let mut counts: HashMap<&str, usize> = HashMap::new();
+    for line in other.lines() {
+        *counts.entry(line.trim()).or_default() += 1;
+    }
+    let mut surplus = Vec::new();
+    for line in text.lines().map(str::trim).filter(|line| line.contains(char::is_alphanumeric)) {
+        match counts.get_mut(line) {
+            Some(count) if *count > 0 => *count -= 1,
+            _ => surplus.push(line.to_owned()),
+        }
+    }
+    surplus
+}
+
 struct Version<'a> {
     lines: Vec<&'a str>,
     hashes: Reading,
@@ -49,15 +87,15 @@ impl<'a> Version<'a> {
         Self { lines: text.lines().collect(), hashes: reading(text) }
     }
 
-    fn part(&self, range: Range<usize>) -> Vec<(u64, &'a str)> {
+    fn part(&self, range: Range<usize>) -> Vec<(u32, &'a str)> {
         range.filter_map(|at| Some((*self.hashes.get(at)?, *self.lines.get(at)?))).collect()
     }
 }
 
 /// The lines between two that nobody changed.
-fn merge_gap<'a>(old: &[u64], mine: &[(u64, &'a str)], theirs: &[(u64, &'a str)]) -> Vec<&'a str> {
-    let has = |lines: &[(u64, &str)], hash: u64| lines.iter().any(|(own, _)| *own == hash);
-    let is_unchanged = |lines: &[(u64, &str)]| lines.iter().map(|(hash, _)| hash).eq(old);
+fn merge_gap<'a>(old: &[u32], mine: &[(u32, &'a str)], theirs: &[(u32, &'a str)]) -> Vec<&'a str> {
+    let has = |lines: &[(u32, &str)], hash: u32| lines.iter().any(|(own, _)| *own == hash);
+    let is_unchanged = |lines: &[(u32, &str)]| lines.iter().map(|(hash, _)| hash).eq(old);
     if is_unchanged(theirs) || is_unchanged(mine) {
         return if is_unchanged(theirs) { mine } else { theirs }.iter().map(|(_, line)| *line).collect();
     }
@@ -66,7 +104,7 @@ fn merge_gap<'a>(old: &[u64], mine: &[(u64, &'a str)], theirs: &[(u64, &'a str)]
         let rows = old.iter().zip(mine).zip(theirs);
         return rows.map(|((old, mine), theirs)| if theirs.0 == *old { mine.1 } else { theirs.1 }).collect();
     }
-    let is_removed = |hash: u64| old.contains(&hash) && !has(mine, hash);
+    let is_removed = |hash: u32| old.contains(&hash) && !has(mine, hash);
     let is_outdated = old.iter().any(|hash| is_removed(*hash) && !has(theirs, *hash));
     let written = mine.iter().filter(|(hash, _)| !is_outdated && !old.contains(hash) && !has(theirs, *hash));
     let mut merged: Vec<&str> = theirs.iter().filter(|(hash, _)| !is_removed(*hash)).map(|(_, line)| *line).collect();
@@ -76,7 +114,7 @@ fn merge_gap<'a>(old: &[u64], mine: &[(u64, &'a str)], theirs: &[(u64, &'a str)]
 }
 
 /// For each line of `base`, its place in `other`, by their longest common subsequence.
-fn align(base: &[u64], other: &[u64]) -> Vec<Option<usize>> {
+fn align(base: &[u32], other: &[u32]) -> Vec<Option<usize>> {
     let start = base.iter().zip(other).take_while(|(one, other)| one == other).count();
     let from_end = base.iter().skip(start).rev().zip(other.iter().skip(start).rev());
     let end = from_end.take_while(|(one, other)| one == other).count();
@@ -86,7 +124,7 @@ fn align(base: &[u64], other: &[u64]) -> Vec<Option<usize>> {
     (0..start).map(Some).chain(middle).chain((other.len() - end..other.len()).map(Some)).collect()
 }
 
-fn common(rows: &[u64], columns: &[u64]) -> Vec<Option<usize>> {
+fn common(rows: &[u32], columns: &[u32]) -> Vec<Option<usize>> {
     let mut places = vec![None; rows.len()];
     if rows.len().saturating_mul(columns.len()) > PAIRS_MAX {
         return places;

@@ -108,9 +108,17 @@ macro_rules! commands {
             website::ProposePersona => website::PersonaProposed, "propose_persona", Writes[];
             website::FindWebsiteFonts => website::WebsiteFonts, "find_website_fonts", Writes[];
             website::AcceptPersona => website::PersonaAccepted, "accept_persona", Writes[Personas, Accounts, Posts, Queues, Media, Documents, Metrics];
+            website_pages::ReadWebsite => website_pages::WebsiteRead, "read_website", Writes[];
+            website_pages::AcceptWebsite => website::PersonaAccepted, "accept_website", Writes[Personas, Accounts, Posts, Queues, Media, Documents, Metrics];
+            website_pages::GetWebsite => Option<website_pages::WebsiteView>, "get_website", Reads[Documents];
+            website_pages::RefreshWebsite => website_pages::WebsiteRefreshed, "refresh_website", Writes[Documents];
             owners::AssignPersona => program::Saved, "assign_persona", Writes[Media, Ideas, Entries, Documents, Trends, Listening];
             owners::ListShared => owners::SharedData, "list_shared", Reads[Personas, Accounts, Posts, Queues, Snippets, Media, Ideas, Entries, Documents];
             personas::DeletePersona => program::Saved, "delete_persona", Writes[Personas, Accounts, Posts, Queues, Media, Documents];
+            // news
+            news::ListNews => Vec<news::NewsView>, "list_news", Reads[Documents, Personas];
+            news::SaveNews => news::NewsSaved, "save_news", Writes[Documents, Posts, Media];
+            news::DeleteNews => news::NewsDeleted, "delete_news", Writes[Documents, Posts];
             // questions
             questions::ListQuestions => questions::Questions, "list_questions", Reads[Documents, Personas];
             questions::AnswerQuestion => questions::Answer, "answer_question", Writes[Documents, Posts, Media];
@@ -135,6 +143,7 @@ macro_rules! commands {
             facts::SearchFacts => facts::FactsFound, "search_facts", Reads[Documents];
             facts::CheckFacts => facts::FactCheck, "check_facts", Reads[Documents];
             facts::ListOutdatedPosts => Vec<facts::OutdatedPost>, "list_outdated_posts", Reads[Documents, Posts, Personas];
+            upcoming_check::CheckUpcomingPosts => upcoming_check::UpcomingCheck, "check_upcoming_posts", Reads[Documents, Posts, Personas];
             // audiences and voices
             campaigns::ListCampaigns => campaigns::Campaigns, "list_campaigns", Reads[Documents];
             campaigns::SaveCampaign => campaigns::CampaignSaved, "save_campaign", Writes[Documents];
@@ -163,8 +172,15 @@ macro_rules! commands {
             week_plan::ReplacePlannedDraft => week_plan::PlannedDraftReplaced, "replace_planned_draft", Writes[Posts, Documents, Ideas, Media];
             week_plan::DiscardPlannedDrafts => program::Saved, "discard_planned_drafts", Writes[Posts, Ideas];
             week_plan::SchedulePlannedDrafts => week_plan::PlannedDraftsScheduled, "schedule_planned_drafts", Writes[Posts, Jobs, Ideas];
+            plan_warnings::ListPlanWarnings => plan_warnings::PlanWarnings, "list_plan_warnings", Reads[Posts, Documents, Personas, Accounts];
+            plan_warnings::ConfirmPlanWarning => program::Saved, "confirm_plan_warning", Writes[Documents];
+            plan_warnings::FixPlanWarning => plan_warnings::PlanWarningFixed, "fix_plan_warning", Writes[Posts, Documents, Media];
+            plan_warnings::GetSecondReading => Option<String>, "get_second_reading", Reads[Posts, Documents, Personas, Assistant];
+            plan_warnings::ImportSecondReading => plan_warnings::SecondReadingImported, "import_second_reading", Writes[Documents];
             week_plan::ListPlanLessons => week_plan::PlanLessons, "list_plan_lessons", Reads[Posts, Documents];
             week_plan::ForgetPlanLessons => program::Saved, "forget_plan_lessons", Writes[Documents];
+            plan_feedback::ListPlanFeedback => Vec<plan_feedback::FeedbackView>, "list_plan_feedback", Reads[Posts, Documents, Metrics];
+            plan_feedback::ExplainDiscard => program::Saved, "explain_discard", Writes[Documents];
             looks::GetSuggestedName => Option<String>, "get_suggested_name", Reads[Documents, Personas];
             looks::AnswerSuggestedName => program::Saved, "answer_suggested_name", Writes[Personas, Accounts, Posts, Queues, Media, Documents];
             assistant::CheckVoice => assistant::VoiceCheck, "check_voice", Reads[Documents];

@@ -106,7 +106,7 @@ pub struct ProposedFact {
     pub title: String,
     /// Plain text, with Markdown's headings, lists and tables.
     pub text: String,
-    /// Empty for a pasted text. The fact replaces the persona's earlier one from this URL.
+    /// Empty for a pasted text. The fact replaces the persona's earlier one from this URL, but for its corrections.
     pub url: String,
 }
 

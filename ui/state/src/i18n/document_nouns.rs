@@ -29,8 +29,8 @@ impl super::DocumentNounsTexts {
             Type::IdeaPhoto => self.idea_photo(),
             Type::IdeaDay => self.idea_day(),
             Type::PhotoGroup => self.root().photos.group(),
-            Type::PlannedDraft | Type::ChosenPicture | Type::ReservedDraft => self.planned_draft(),
-            Type::PlanMemory | Type::NameSuggestion => self.plan_memory(),
+            Type::PlannedDraft | Type::ChosenPicture | Type::ReservedDraft | Type::DraftChecks => self.planned_draft(),
+            Type::PlanMemory | Type::PlanFeedback | Type::NameSuggestion => self.plan_memory(),
             Type::ModelPolicy => self.model_policy(),
             Type::AllowedPlugin => self.root().catalogue.plugin(),
             Type::PluginPart => self.root().catalogue.plugin_file(),
@@ -40,7 +40,7 @@ impl super::DocumentNounsTexts {
             Type::Competitor => self.competitor(),
             Type::TrendSource => self.trend_source(),
             Type::Voice => self.voice(),
-            Type::Website => self.website(),
+            Type::Website | Type::WebsiteReading => self.website(),
             _ => return None,
         })
     }

@@ -38,6 +38,9 @@ async fn import_fact(call: &Call, ImportFact { persona, name, data, url }: Impor
     let Page { title, text } = page.map_err(|problem| refusal(&source, problem))?;
     let earlier = stored(&call.engine, persona).await?.into_iter().find(|fact| fact.text.source == source);
     let title = shortened(if title.is_empty() { &source } else { &title }, Fact::TITLE_MAX);
+    if kind == FactKind::Page {
+        Box::pin(crate::ai::website::note_replaced(&call.engine, persona, &source, &text)).await?;
+    }
     let fact = match &earlier {
         Some(earlier) => Fact { text, ..earlier.text.clone() },
         None => Fact { persona: Some(persona), kind, title, text, source, replaced: Vec::new() },

@@ -22,7 +22,7 @@ use super::team::Person;
 use super::{Both, Builder, DAY_S, fixed, pick};
 use crate::HOUR_S;
 
-const SITE: Both = ["https://kestrellane.example", "https://falkenstieg.example"];
+pub(super) const SITE: Both = ["https://kestrellane.example", "https://falkenstieg.example"];
 const TEMPLATE: Both = ["New on the blog: {title}\n\n{link}", "Neu im Blog: {title}\n\n{link}"];
 const EXCLUDED: Both = ["terms", "AGB"];
 

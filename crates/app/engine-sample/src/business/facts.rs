@@ -2,10 +2,14 @@
 
 use domain::document::Write;
 use domain::document::fact::{Fact, FactKind};
+use domain::document::news::News;
+use domain::document::website::Website;
+use domain::document::website_reading::{UnreadPage, UnreadReason, WebsiteReading};
 use domain::id::DocumentId;
 use domain::job::plus;
 use domain::{Mutation, Reject};
 
+use super::automations::SITE;
 use super::personas::Persona;
 use super::{Both, Builder, DAY_S, fixed};
 
@@ -26,6 +30,15 @@ const FACTS: [(FactKind, Both, Both); 5] = [
         "[!] Dieser Text wurde aus einem Bild erkannt. Prüfen Sie Namen und Preise.\nPflaumenplunder\nmit Hagelzucker | 3,90\nBananenbrot\ngetoastet, mit Butter | 3,60"]),
 ];
 
+const UNREAD: [(Both, UnreadReason); 2] = [
+    (["wholesale", "grosshandel"], UnreadReason::NotChosen),
+    (["order-form.pdf", "bestellung.pdf"], UnreadReason::BlankForm),
+];
+
+const NEWS_TITLE: Both = ["News", "Neuigkeit"];
+const NEWS: Both =
+    ["Noor has joined us behind the counter. Come and say hello!", "Noor verstärkt uns an der Theke. Sagt gern Hallo!"];
+
 impl Builder {
     pub(super) fn add_facts(&mut self) -> Result<(), Reject> {
         for ((kind, title, text), number) in FACTS.into_iter().zip(210_u8..) {
@@ -35,6 +48,30 @@ impl Builder {
             let write = Write::add(DocumentId::new(fixed(b'U', number)), &fact);
             self.history.step(plus(self.now, -DAY_S), Mutation::WriteDocument(write))?;
         }
+        self.add_website()
+    }
+
+    fn add_website(&mut self) -> Result<(), Reject> {
+        let shop = Persona::Shop.id();
+        let url = self.text(SITE);
+        let unread = UNREAD.map(|(path, reason)| UnreadPage { url: format!("{url}/{}", self.text(path)), reason });
+        let reading = WebsiteReading { unread: unread.to_vec(), ..WebsiteReading::blank(shop) };
+        let site = Website { url, ..Website::blank(shop) };
+        for write in [
+            Write::edit(Website::id_of(shop), &site, Some(&Website::blank(shop))),
+            Write::edit(WebsiteReading::id_of(shop), &reading, Some(&WebsiteReading::blank(shop))),
+        ] {
+            self.history.step(plus(self.now, -DAY_S), Mutation::WriteDocument(write))?;
+        }
+        self.add_news()
+    }
+
+    fn add_news(&mut self) -> Result<(), Reject> {
+        let news = News { text: self.text(NEWS), written: self.day(-1), until: self.day(5) };
+        let title = self.text(NEWS_TITLE);
+        let fact = Fact { persona: Some(Persona::Shop.id()), title, text: news.marked(), ..Fact::default() };
+        let write = Write::add(DocumentId::new(fixed(b'U', 219)), &fact);
+        self.history.step(plus(self.now, -DAY_S), Mutation::WriteDocument(write))?;
         Ok(())
     }
 }

@@ -2,7 +2,7 @@
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
-use website::corrections::{carried_over, reading};
+use website::corrections::{Changes, carried_over, changes, reading};
 
 /// Each word is a line.
 fn merged(earlier: &[&str], stored: &str, new: &str) -> String {
@@ -27,9 +27,17 @@ fn a_correction_stays_until_the_site_changes_its_line() {
 }
 
 #[test]
-fn an_undone_or_unknown_reading_is_no_correction() {
+fn another_computers_or_an_unknown_reading_is_no_correction() {
     assert_eq!(merged(&["rye5 oats5", "rye4 oats5"], "rye4 oats5", "rye5 oats5"), "rye5 oats5");
     assert_eq!(merged(&[], "rye4 oats6", "rye5 oats5"), "rye5 oats5");
+}
+
+#[test]
+fn changes_tell_the_sites_lines_from_an_overruled_correction() {
+    let earlier = [reading("rye4\noats5\nbran2\nbran2")];
+    let found = changes(&earlier, "rye4\noats6\nbran2\nbran2", "bran2\n---\noats7\nrye4");
+    assert_eq!([found.added, found.removed, found.overruled], [["oats7"], ["bran2"], ["oats6"]]);
+    assert_eq!(changes(&[], "oats6", ""), Changes { removed: vec!["oats6".to_owned()], ..Changes::default() });
 }
 
 proptest! {

@@ -7,6 +7,7 @@
 pub mod field;
 mod kind;
 mod merge;
+pub mod news;
 mod typed;
 mod write;
 
@@ -146,6 +147,9 @@ types! {
         client_lifts::ClientLifts, "client_lifts", Named;
         client_guests::ClientGuests, "client_guests", Named;
         reserved_draft::ReservedDraft, "reserved_draft", Named;
+        draft_checks::DraftChecks, "draft_checks", Named;
+        website_reading::WebsiteReading, "website_reading", Named;
+        plan_feedback::PlanFeedback, "plan_feedback", Named;
     ]
 }
 

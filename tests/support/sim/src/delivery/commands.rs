@@ -43,7 +43,7 @@ pub const UNRELATED: &str = "
     set_phone_posts send_to_phone
     save_app_keys save_organisation_app set_up_backups turn_off_backups choose_backup_folder back_up_workspace
     set_country tick_holiday import_calendar refresh_calendar delete_calendar tick_event
-    answer_question skip_question copy_questions import_answers
+    answer_question skip_question copy_questions import_answers save_news delete_news
     test_backup repair_workspace cancel_backup save_fact import_fact delete_fact save_audience delete_audience save_voice
     suggest_text cancel_model_job plan_week ask_assistant clear_assistant_chat dismiss_proposal choose_model
     connect_provider
@@ -52,8 +52,9 @@ pub const UNRELATED: &str = "
     save_report_preset delete_report_preset preview_service_import list_service_channels add_comment
     edit_comment delete_comment resolve_comment dismiss_reply_burst create_automation_webhook draft_reply
     read_card save_contact delete_contact save_snippet delete_snippet draft_template save_entry delete_entry
+    confirm_plan_warning fix_plan_warning import_second_reading
     set_idea_day draft_week cancel_draft_week keep_planned_draft move_planned_draft replace_planned_draft
-    discard_planned_drafts forget_plan_lessons import_week_plan draft_piece answer_suggested_name
+    discard_planned_drafts explain_discard forget_plan_lessons import_week_plan draft_piece answer_suggested_name
     save_idea move_idea delete_idea draft_idea save_column move_column delete_column save_search delete_search
     run_searches add_competitor delete_competitor collect_competitors add_catalogue remove_catalogue
     refresh_catalogues save_trend_source delete_trend_source check_trends mute_topic set_trend_retention
@@ -65,7 +66,7 @@ pub const UNRELATED: &str = "
     save_look render_design next_design change_photo redraw_cards
     edit_photo render_card make_carousel split_into_slides save_card_template delete_card_template
     assign_persona choose_persona save_persona_brand import_reply_image
-    propose_persona accept_persona find_website_fonts save_headline_font
+    propose_persona accept_persona read_website accept_website refresh_website find_website_fonts save_headline_font
     file_media share_media start_team_sign_in cancel_team_sign_in found_team join_team pair_machine open_team
     rename_team invite revoke_invitation rename_device attend save_identity_provider remove_identity_provider
     use_identity_provider require_single_sign_on add_email_domain verify_email_domain remove_email_domain

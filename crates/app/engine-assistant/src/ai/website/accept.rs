@@ -5,46 +5,61 @@ use std::time::Duration;
 use contract::ApiError;
 use contract::analytics::{CollectMetrics, GetCollection};
 use contract::website::{AcceptPersona, PersonaAccepted, PersonaProposal, ProposedFact, WebsiteFonts};
+use contract::website_pages::AcceptWebsite;
 use domain::document::audience::Audience;
-use domain::document::brand::Brand;
 use domain::document::fact::{Fact, FactKind};
 use domain::document::headline_font::HeadlineFont;
 use domain::document::persona_brand::PersonaBrand;
 use domain::document::persona_look::PersonaLook;
 use domain::document::website::{Website, WebsitePhoto};
+use domain::document::website_reading::{PageReading, UnreadPage};
 use domain::document::{Body, Change, FieldError, Problem, Write, field};
 use domain::id::{AccountId, DocumentId, MediaId, PersonaId, QueueId};
 use domain::looks::Look;
-use domain::media::{Media, named_for};
+use domain::media::Media;
 use domain::owners::Owners;
 use domain::people::{Persona, PersonaColor, PersonaText};
 use domain::post::Content;
 use domain::queue::{Queue, QueueText};
 use domain::team::Right;
 use domain::{Key, Mutation, Record, Reject};
-use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
-use engine_media::images;
-use futures::FutureExt as _;
 use tokio::sync::{Mutex, oneshot};
-use url::Url;
 use uuid::Uuid;
 
-use super::fetch::{Visit, Wanted, together};
-use super::readings::Readings;
-use super::{audience_id, fonts, free_accounts, personas, pictures};
+use super::download::{Files, download};
+use super::readings::{self, Readings};
+use super::{audience_id, fonts, free_accounts, personas};
 
 /// How long the reply waits for the earlier posts, so that the first plan has them. Collecting goes on afterwards.
 const COLLECTING: Duration = Duration::from_secs(3);
 
-/// Held while a proposal is saved.
+/// Held while a proposal or a new reading is saved.
 #[derive(Debug, Default)]
-struct Accepting(Mutex<()>);
+pub(super) struct Accepting(pub Mutex<()>);
 
 #[handler]
 async fn accept_persona(call: &Call, AcceptPersona { proposal }: AcceptPersona) -> Result<PersonaAccepted, ApiError> {
+    // only the accepted text is known, so it counts as what the pages said
+    let pages = readings::of_facts(&proposal.facts);
+    Box::pin(accept(call, proposal, pages, None)).await
+}
+
+#[handler]
+async fn accept_website(call: &Call, command: AcceptWebsite) -> Result<PersonaAccepted, ApiError> {
+    let unread = (!command.proposal.url.trim().is_empty()).then_some(command.unread);
+    Box::pin(accept(call, command.proposal, command.pages, unread)).await
+}
+
+/// Without `unread`, the stored list stays.
+async fn accept(
+    call: &Call,
+    proposal: PersonaProposal,
+    pages: Vec<PageReading>,
+    unread: Option<Vec<UnreadPage>>,
+) -> Result<PersonaAccepted, ApiError> {
     let engine = &*call.engine;
     call.for_persona(proposal.persona).await?;
     if engine.team.is_some() && !engine.may(Right::Personas).await? {
@@ -63,7 +78,8 @@ async fn accept_persona(call: &Call, AcceptPersona { proposal }: AcceptPersona) 
     let mut saving =
         Saving { call, proposal: &proposal, persona: persona_id(engine, &proposal).await?, undo: Vec::new() };
     let accounts = Box::pin(saving.persona()).await?;
-    Box::pin(saving.facts()).await?;
+    Box::pin(saving.description()).await?;
+    Box::pin(saving.facts(pages, unread)).await?;
     Box::pin(saving.audience()).await?;
     Box::pin(saving.queue()).await?;
     Box::pin(saving.pictures(&files)).await?;
@@ -108,7 +124,7 @@ fn check(proposal: &PersonaProposal) -> Result<(), FieldError> {
     Website { persona: Some(anyone), url: proposal.url.clone(), feed, photos }.checked().map(drop)
 }
 
-fn fact(persona: PersonaId, proposed: &ProposedFact, name: &str) -> Fact {
+pub(super) fn fact(persona: PersonaId, proposed: &ProposedFact, name: &str) -> Fact {
     Fact {
         persona: Some(persona),
         kind: if proposed.url.trim().is_empty() { FactKind::Note } else { FactKind::Page },
@@ -144,50 +160,6 @@ async fn persona_id(engine: &Engine, proposal: &PersonaProposal) -> Result<Perso
             _ => return Ok(PersonaId::new(id)),
         }
     }
-}
-
-/// Images that are on the disk, but not in the library yet.
-#[derive(Debug, Default)]
-struct Files {
-    logo: Option<Media>,
-    photos: Vec<(Media, WebsitePhoto)>,
-    missing: Vec<String>,
-}
-
-async fn download(call: &Call, proposal: &PersonaProposal) -> Result<Files, ApiError> {
-    let visit = Visit::new(&call.engine, Url::parse(&proposal.url).ok().as_ref()).ok();
-    let urls = proposal.logo.iter().chain(proposal.photos.iter().map(|photo| &photo.url));
-    let downloads = urls.map(|url| store(call, visit.as_ref(), url).boxed()).collect();
-    let mut stored = together(downloads).await.into_iter().collect::<Result<Vec<_>, _>>()?.into_iter();
-    let mut files = Files::default();
-    if let Some(url) = &proposal.logo {
-        files.logo =
-            stored.next().flatten().filter(Brand::fits).map(|logo| Media { alt: proposal.name.clone(), ..logo });
-        files.missing.extend(files.logo.is_none().then(|| url.clone()));
-    }
-    for (photo, media) in proposal.photos.iter().zip(stored) {
-        match media {
-            Some(media) => {
-                let place = WebsitePhoto { media: media.id, page: photo.page.clone(), context: photo.context.clone() };
-                files.photos.push((Media { alt: photo.alt.trim().to_owned(), ..media }, place));
-            }
-            None => files.missing.push(photo.url.clone()),
-        }
-    }
-    Ok(files)
-}
-
-/// `None` if it can't be loaded. Only the disk's failure is an error.
-async fn store(call: &Call, visit: Option<&Visit<'_>>, url: &str) -> Result<Option<Media>, ApiError> {
-    let file = match (visit, website::links::resolve(url, None)) {
-        (Some(visit), Some(url)) => visit.get(&url, Wanted::IMAGE).await.ok(),
-        _ => pictures::embedded(url),
-    };
-    let Some(file) = file else { return Ok(None) };
-    let Some(taken) = pictures::decode(call, file).await else { return Ok(None) };
-    let folder = call.engine.content_folder();
-    let media = blocking(move || images::store(&folder, &taken).map(|()| taken.media)).await??;
-    Ok(Some(Media { name: named_for(&media.name, media.kind), ..media }))
 }
 
 struct Saving<'a> {
@@ -250,30 +222,36 @@ impl Saving<'_> {
         Ok(accounts)
     }
 
-    async fn facts(&mut self) -> Result<(), ApiError> {
-        let (call, proposal, persona) = (self.call, self.proposal, self.persona);
-        if !proposal.description.trim().is_empty() {
-            let title = call.engine.texts().website.about(&proposal.name);
-            let blank = Fact { persona: Some(persona), title, ..Fact::default() };
-            self.put(Website::description_id(persona), blank, |old| Fact { text: proposal.description.clone(), ..old })
-                .await?;
+    async fn description(&mut self) -> Result<(), ApiError> {
+        let text = self.proposal.description.clone();
+        if text.trim().is_empty() {
+            return Ok(());
         }
-        let mut readings = Readings::load(&call.engine, persona).await?;
-        for proposed in proposal.facts.iter().filter(|fact| !fact.text.trim().is_empty()) {
-            let new = fact(persona, proposed, &proposal.name);
+        let title = self.call.engine.texts().website.about(&self.proposal.name);
+        let blank = Fact { persona: Some(self.persona), title, ..Fact::default() };
+        self.put(Website::description_id(self.persona), blank, |old| Fact { text, ..old }).await
+    }
+
+    async fn facts(&mut self, pages: Vec<PageReading>, unread: Option<Vec<UnreadPage>>) -> Result<(), ApiError> {
+        let engine = &*self.call.engine;
+        let mut readings = Readings::load(engine, self.persona).await?;
+        let mut untouched = crate::facts::stored(engine, self.persona).await?;
+        for proposed in self.proposal.facts.iter().filter(|fact| !fact.text.trim().is_empty()) {
+            let new = fact(self.persona, proposed, &self.proposal.name);
             let is_same = |old: &Fact| old.source == new.source && (!new.source.is_empty() || old.text == new.text);
-            let earlier = crate::facts::stored(&call.engine, persona).await?.into_iter().find(|old| is_same(&old.text));
-            let new = match &earlier {
-                Some(earlier) => {
-                    Fact { text: readings.corrected(&earlier.text, new.text).await?, ..earlier.text.clone() }
-                }
-                None => new,
-            };
-            let saved = crate::facts::commands::save(call, new, earlier).await?;
-            self.undo.extend(saved.undo);
-            readings.add(&call.engine, &proposal.key, proposed);
+            let earlier = crate::facts::stored(engine, self.persona).await?.into_iter().find(|old| is_same(&old.text));
+            untouched.retain(|old| !is_same(&old.text));
+            self.undo.extend(readings.save_fact(self.call, new, earlier).await?.undo);
         }
-        readings.save(&call.engine).await
+        // a fact whose page was left out of the proposal still comes from the earlier reading
+        for page in pages.into_iter().filter(|page| untouched.iter().all(|old| old.text.source != page.url)) {
+            readings.put(page);
+        }
+        if let Some(unread) = unread {
+            readings.unread = unread;
+        }
+        self.undo.extend(readings.save(engine).await?);
+        Ok(())
     }
 
     async fn audience(&mut self) -> Result<(), ApiError> {

@@ -1,8 +1,11 @@
 //! Reads a site's home page, and what it leads to.
 
+use std::collections::HashSet;
+
 use contract::ApiError;
 use contract::facts::SourceProblem;
 use contract::website::{ProposedFact, SkippedPage, WebsiteProblem};
+use domain::document::website_reading::{UnreadPage, UnreadReason};
 use engine_core::blocking::blocking;
 use engine_core::engine::Engine;
 use futures::FutureExt as _;
@@ -19,8 +22,8 @@ const PAGES_MAX: usize = 10;
 const DEEPER_PAGES: usize = 2;
 /// More pages that are looked at if their links don't say what they are about. They are kept only in place of others.
 const SPARE_PAGES: usize = 8;
-/// The pages that are named as unread.
-const UNREAD_MAX: usize = 12;
+/// The pages that are named as not chosen.
+const NOT_CHOSEN_MAX: usize = 40;
 const PDFS_MAX: usize = 3;
 const STYLE_SHEETS_MAX: usize = 20;
 /// The style sheets that are left for those which others import.
@@ -40,30 +43,69 @@ pub(super) struct Site {
     pub pages: Vec<Page>,
     pub files: Vec<ProposedFact>,
     pub skipped: Vec<SkippedPage>,
+    pub passed_over: Vec<UnreadPage>,
     pub style_sheets: Vec<(Url, String)>,
     pub manifest: Manifest,
     pub feed: Option<Url>,
     /// The links that were followed.
     tried: Vec<Url>,
+    /// What the user asked for. It is read whatever Sendoff would choose.
+    wanted: Vec<Url>,
 }
 
 impl Site {
-    /// Keeps the best pages, and names the others as skipped, with those that there was no room to read.
+    /// Applies the style sheets, and drops repeated text and translated pages. Blocks.
+    pub fn refine(&mut self) {
+        let mut dropped: Vec<Url> = self.pages.iter().map(|page| page.url.clone()).collect();
+        let detect = |text: &str| networks::language::detect(text).map(|language| language.to_string());
+        website::site::refine(&mut self.pages, &std::mem::take(&mut self.style_sheets), &detect);
+        dropped.retain(|url| self.pages.iter().all(|page| page.url != *url));
+        for url in &dropped {
+            self.pass_over(url, UnreadReason::OtherLanguage);
+        }
+    }
+
+    fn pass_over(&mut self, url: &Url, reason: UnreadReason) {
+        self.passed_over.push(UnreadPage { url: url.to_string(), reason });
+    }
+
+    fn is_wanted(&self, url: &Url) -> bool {
+        let identity = links::identity(url);
+        self.wanted.iter().any(|wanted| links::identity(wanted) == identity)
+    }
+
+    /// Keeps the best pages, and names the others, with those that there was no room to read.
     fn choose_pages(&mut self) {
         let unread = links::worth_reading(&self.pages, &self.tried).into_iter().map(|link| link.url);
         let has_price = |line: &str| {
             line.contains(char::is_numeric)
                 && meaning::values(line, None).iter().any(|found| found.value.kind() == meaning::Kind::Money)
         };
-        let dropped = choice::keep_best(&mut self.pages, PAGES_MAX, &has_price);
-        let left_out = dropped.into_iter().chain(unread).take(UNREAD_MAX);
-        self.skipped.extend(left_out.map(|url| SkippedPage { url: url.into(), problem: WebsiteProblem::TooLarge }));
+        let mut others = choice::keep_best(&mut self.pages, PAGES_MAX, &has_price);
+        others.extend(unread);
+        others.retain(|url| !self.is_wanted(url));
+        for url in others.iter().take(NOT_CHOSEN_MAX) {
+            self.pass_over(url, UnreadReason::NotChosen);
+        }
+    }
+
+    /// The wanted pages that have neither been kept nor failed.
+    fn missing(&self) -> Vec<Link> {
+        let pages = self.pages.iter().map(|page| page.url.as_str());
+        let files = self.files.iter().map(|file| file.url.as_str());
+        let skipped = self.skipped.iter().map(|page| page.url.as_str());
+        let passed_over = self.passed_over.iter().map(|page| page.url.as_str());
+        let settled = pages.chain(files).chain(skipped).chain(passed_over).filter_map(|url| Url::parse(url).ok());
+        let mut seen: HashSet<String> = settled.map(|url| links::identity(&url)).collect();
+        let missing = self.wanted.iter().filter(|url| seen.insert(links::identity(url)));
+        missing.map(|url| choice::link_to(url, &self.pages)).collect()
     }
 }
 
 enum Read {
     Page(Box<Page>),
     File(ProposedFact),
+    Form(ProposedFact),
 }
 
 /// The most requests of [`Reader::site`], for the progress.
@@ -126,8 +168,10 @@ impl<'a> Reader<'a> {
         let (name, language) = (links::file_name(&link.url), self.engine.texts().language);
         let title = link.title();
         match blocking(move || crate::facts::import::extract(&name, &body, &content_type, language)).await {
-            Ok(Ok(file)) if page_state::is_blank_form(&file.text) => Err(WebsiteProblem::Empty),
-            Ok(Ok(file)) => Ok(Read::File(ProposedFact { title, text: file.text, url: link.url.to_string() })),
+            Ok(Ok(file)) => {
+                let fact = ProposedFact { title, text: file.text, url: link.url.to_string() };
+                Ok(if page_state::is_blank_form(&fact.text) { Read::Form(fact) } else { Read::File(fact) })
+            }
             Ok(Err(SourceProblem::TooLarge | SourceProblem::TooLong)) => Err(WebsiteProblem::TooLarge),
             _ => Err(WebsiteProblem::Empty),
         }
@@ -142,18 +186,24 @@ impl<'a> Reader<'a> {
                     // a link may redirect to a booking service, or to a page that was read
                     let is_own = site.pages.first().is_some_and(|home| links::is_same_site(&page.url, &home.url));
                     let is_new = site.pages.iter().all(|known| known.text != page.text);
-                    site.pages.extend((is_own && is_new).then_some(*page));
+                    if is_own && is_new {
+                        site.pages.push(*page);
+                    } else if site.is_wanted(&link.url) {
+                        site.pass_over(&link.url, UnreadReason::NoText);
+                    }
                 }
-                Ok(Read::File(file)) => site.files.push(file),
+                Ok(Read::Form(_)) if !site.is_wanted(&link.url) => site.pass_over(&link.url, UnreadReason::BlankForm),
+                Ok(Read::File(file) | Read::Form(file)) => site.files.push(file),
                 Err(problem) => site.skipped.push(SkippedPage { url: link.url.to_string(), problem }),
             }
             site.tried.push(link.url);
         }
     }
 
-    pub async fn site(&self, home: Page) -> Result<Site, ApiError> {
+    /// The `wanted` pages that aren't chosen anyway come last, so that they change little in the others' text.
+    pub async fn site(&self, home: Page, wanted: Vec<Url>) -> Result<Site, ApiError> {
         let manifest = home.manifest.clone();
-        let mut site = Site { pages: vec![home], ..Site::default() };
+        let mut site = Site { pages: vec![home], wanted, ..Site::default() };
         let mut pages = 1;
         let mut pdfs = 0;
         // the last round is for the files that the second round's pages link to
@@ -178,6 +228,7 @@ impl<'a> Reader<'a> {
             site
         })
         .await?;
+        self.follow(site.missing(), &mut site).await;
         site.style_sheets = self.style_sheets(&site.pages).await;
         if let Some(url) = manifest
             && let Ok(file) = self.get(&url, Wanted::TEXT).await

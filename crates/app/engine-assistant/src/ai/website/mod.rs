@@ -3,11 +3,14 @@
 mod accept;
 mod bio;
 mod crawl;
+mod download;
 mod fetch;
 mod fonts;
+mod found;
 mod pictures;
 mod propose;
 mod readings;
+mod refresh;
 
 use contract::ApiError;
 use domain::id::{AccountId, DocumentId, PersonaId};
@@ -16,6 +19,8 @@ use engine_core::blocking::blocking;
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use url::Url;
+
+pub(crate) use self::readings::note_replaced;
 
 /// The id of the audience that set-up adds, so that a second set-up edits it.
 fn audience_id(persona: PersonaId) -> DocumentId {

@@ -1,15 +1,17 @@
 //! Turns what a site or a text says into a proposal. It stores nothing.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use contract::ApiError;
 use contract::program::Language;
 use contract::website::{PersonaProposal, PersonaProposed, ProposePersona, ProposedFact, SkippedPage, WebsiteProblem};
+use contract::website_pages::{ReadWebsite, WebsiteRead};
 use domain::Reject;
 use domain::document::audience::Audience;
 use domain::document::persona_brand::PersonaBrand;
 use domain::document::website::Website;
-use domain::document::{Body as _, field};
+use domain::document::website_reading::{UnreadPage, UnreadReason};
+use domain::document::{Body as _, FieldError, Problem, field};
 use domain::people::Persona;
 use domain::queue::{Day, Queue, Slot};
 use engine_core::blocking::blocking;
@@ -23,7 +25,8 @@ use website::structured::{Business, Labels};
 use website::{Page, colours, links, logo, page_state, profile, topics};
 
 use super::crawl::{self, Reader, Site};
-use super::{audience_id, bio, free_accounts, personas, pictures, readings};
+use super::found::Found;
+use super::{audience_id, bio, free_accounts, personas, pictures};
 use crate::ai::State;
 use crate::ai::jobs::Job;
 
@@ -34,8 +37,25 @@ const FACTS_BYTES: usize = 600_000;
 const BIO_MAX: usize = 256;
 const SLOT_TIME: Time = time(10, 0, 0, 0);
 
+/// Whether the logo, the colours and the photos are looked for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Images {
+    Load,
+    Skip,
+}
+
 #[handler]
 async fn propose_persona(call: &Call, command: ProposePersona) -> Result<PersonaProposed, ApiError> {
+    let ProposePersona { url, text, persona, job } = command;
+    Ok(Box::pin(propose(call, ReadWebsite { url, text, persona, job, ..ReadWebsite::default() })).await?.into())
+}
+
+#[handler]
+async fn read_website(call: &Call, command: ReadWebsite) -> Result<WebsiteRead, ApiError> {
+    Ok(Box::pin(propose(call, command)).await?.into())
+}
+
+async fn propose(call: &Call, command: ReadWebsite) -> Result<Found, ApiError> {
     let named = call.for_persona(command.persona).await?.chosen;
     let job = State::of(&call.engine).jobs.begin(command.job)?;
     let handle = ProposePersona::profile_name(&command.url);
@@ -45,7 +65,9 @@ async fn propose_persona(call: &Call, command: ProposePersona) -> Result<Persona
             return Err(ApiError { message, ..WebsiteProblem::Blocked.into() });
         }
         let url = links::typed(&command.url).ok_or(WebsiteProblem::BadUrl)?;
-        job.run(Box::pin(from_site(call, &job, &url))).await?
+        let wanted = added_pages(&command.add)?;
+        let images = if command.skip_images { Images::Skip } else { Images::Load };
+        job.run(Box::pin(from_site(call, &job, &url, wanted, images))).await?
     } else {
         let text =
             field::text("text", &command.text, ProposePersona::TEXT_MAX).map_err(|error| Reject::Field { error })?;
@@ -57,11 +79,19 @@ async fn propose_persona(call: &Call, command: ProposePersona) -> Result<Persona
         proposed.proposal.name = feeds::one_line(handle, Persona::NAME_MAX);
     }
     Box::pin(complete(&call.engine, &mut proposed.proposal, named.as_deref())).await?;
-    readings::remember(&call.engine, &proposed.proposal);
     Ok(proposed)
 }
 
-fn from_text(text: &str, title: &str) -> Result<PersonaProposed, WebsiteProblem> {
+/// The URLs of a request's `add`.
+pub(super) fn added_pages(urls: &[String]) -> Result<Vec<Url>, ApiError> {
+    let limit = PersonaProposal::FACTS_MAX;
+    if urls.len() > limit {
+        return Err(Reject::Field { error: FieldError::new("add", Problem::TooMany { limit }) }.into());
+    }
+    urls.iter().map(|url| links::typed(url).ok_or_else(|| WebsiteProblem::BadUrl.into())).collect()
+}
+
+fn from_text(text: &str, title: &str) -> Result<Found, WebsiteProblem> {
     let (shown, rest) = bio::without_header(text).unzip();
     let text = profile::pasted(rest.as_deref().unwrap_or(text));
     if !text.contains(char::is_alphanumeric) {
@@ -84,21 +114,30 @@ fn from_text(text: &str, title: &str) -> Result<PersonaProposed, WebsiteProblem>
         name,
         ..PersonaProposal::default()
     };
-    Ok(PersonaProposed { proposal, previews: BTreeMap::new(), skipped: Vec::new() })
+    Ok(Found { proposal, ..Found::default() })
 }
 
-async fn from_site<'a>(call: &'a Call, job: &'a Job<'a>, url: &Url) -> Result<PersonaProposed, ApiError> {
+pub(super) async fn from_site<'a>(
+    call: &'a Call,
+    job: &'a Job<'a>,
+    url: &Url,
+    wanted: Vec<Url>,
+    images: Images,
+) -> Result<Found, ApiError> {
     let engine = &*call.engine;
-    job.report(|progress| progress.total = (crawl::STEPS + pictures::CANDIDATES_MAX) as u64);
+    let image_steps = if images == Images::Load { pictures::CANDIDATES_MAX } else { 0 };
+    job.report(|progress| progress.total = (crawl::STEPS + image_steps) as u64);
     let (reader, home) = Reader::open(engine, job, url).await?;
-    let mut site = reader.site(home).await?;
+    let mut site = reader.site(home, wanted).await?;
     let today = engine.now().to_zoned(engine.time_zone()).date();
     let described = blocking(move || {
-        let detect = |text: &str| networks::language::detect(text).map(|language| language.to_string());
-        website::site::refine(&mut site.pages, &std::mem::take(&mut site.style_sheets), &detect);
+        site.refine();
         describe(&site, today).map(|(proposed, logos)| (site, proposed, logos))
     });
     let (site, mut proposed, logos) = described.await??;
+    if images == Images::Skip {
+        return Ok(proposed);
+    }
     let candidates = website::images::photos(&site.pages, &[]);
     job.report(|progress| progress.total = progress.done + 1 + candidates.len().min(pictures::CANDIDATES_MAX) as u64);
     let logo = pictures::logo(call, &reader, logos).await;
@@ -116,13 +155,14 @@ async fn from_site<'a>(call: &'a Call, job: &'a Job<'a>, url: &Url) -> Result<Pe
 }
 
 /// All that needs no further request, and the images that may be the logo.
-fn describe(site: &Site, today: Date) -> Result<(PersonaProposed, Vec<Url>), WebsiteProblem> {
+fn describe(site: &Site, today: Date) -> Result<(Found, Vec<Url>), WebsiteProblem> {
     let home = site.pages.first().ok_or(WebsiteProblem::Empty)?;
     let blocks: Vec<_> = site.pages.iter().flat_map(|page| &page.json_ld).cloned().collect();
     let business = Business::read(&blocks);
     let name = profile::name(&site.pages, &business);
     let lacking = |page: &Page| if page.has_scripts { WebsiteProblem::NeedsJavascript } else { WebsiteProblem::Empty };
     let (mut found, mut skipped) = (Vec::new(), site.skipped.clone());
+    let mut passed_over = site.passed_over.clone();
     // the marks of a page's state are English, and no words of the site
     let mut shown: Vec<&str> = Vec::new();
     for (page, state) in site.pages.iter().zip(page_state::of_pages(&site.pages, today)) {
@@ -133,6 +173,8 @@ fn describe(site: &Site, today: Date) -> Result<(PersonaProposed, Vec<Url>), Web
             shown.push(&page.text);
         } else if page.url != home.url && page.is_offer() {
             skipped.push(SkippedPage { url, problem: lacking(page) });
+        } else if page.url != home.url {
+            passed_over.push(UnreadPage { url, reason: UnreadReason::NoText });
         }
     }
     found.extend(site.files.iter().cloned());
@@ -166,7 +208,7 @@ fn describe(site: &Site, today: Date) -> Result<(PersonaProposed, Vec<Url>), Web
         ..PersonaProposal::default()
     };
     let logos = logo::candidates(home, &business, &site.manifest);
-    Ok((PersonaProposed { proposal, previews: BTreeMap::new(), skipped }, logos))
+    Ok((Found { proposal, skipped, passed_over, ..Found::default() }, logos))
 }
 
 /// What only the structured data says.

@@ -1,0 +1,99 @@
+//! Which pages of a persona's website were read, and reading them again. This module isn't part of the offered API.
+
+use std::collections::BTreeMap;
+
+use domain::document::website_reading::{PageReading, UnreadPage};
+use domain::id::{DocumentId, PersonaId};
+use serde::{Deserialize, Serialize};
+
+use crate::website::PersonaProposal;
+
+/// As `propose_persona`, but it names the unread pages with their reasons, and can add them. It stores nothing.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ReadWebsite {
+    /// As people type it, such as `example.com`. It isn't read if `text` is given.
+    pub url: String,
+    /// What the business says about itself, for a site that can't be read.
+    pub text: String,
+    /// The persona to add to. By default, the one that was set up from this site before, or else a new one.
+    pub persona: Option<PersonaId>,
+    /// The URLs of the site's pages and PDFs to read besides those that Sendoff chooses.
+    pub add: Vec<String>,
+    /// Proposes no logo, colours or photos, which is quicker.
+    pub skip_images: bool,
+    /// For `watch_model_job` and `cancel_model_job`.
+    pub job: Option<u32>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WebsiteRead {
+    /// Correct it, then send it to `accept_website` with `pages` and `unread`.
+    pub proposal: PersonaProposal,
+    /// A small `data:` URL for the logo and each photo, by its `url`.
+    pub previews: BTreeMap<String, String>,
+    pub pages: Vec<PageReading>,
+    pub unread: Vec<UnreadPage>,
+}
+
+/// As `accept_persona`, for the reply of `read_website`. What you corrected or left out stays so when the site is read again.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct AcceptWebsite {
+    pub proposal: PersonaProposal,
+    /// As `read_website` returned them.
+    pub pages: Vec<PageReading>,
+    /// As `read_website` returned them.
+    pub unread: Vec<UnreadPage>,
+}
+
+/// The website that a persona was set up from, if any, and its unread pages.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct GetWebsite {
+    pub persona: PersonaId,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WebsiteView {
+    pub url: String,
+    /// The `source` of each fact that `refresh_website` keeps current.
+    pub read: Vec<String>,
+    pub unread: Vec<UnreadPage>,
+}
+
+/// Reads a persona's website again, updates its facts and says what changed. A correction stays unless the site changed its line.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RefreshWebsite {
+    pub persona: PersonaId,
+    /// The URLs of unread pages and PDFs to add.
+    #[serde(default)]
+    pub add: Vec<String>,
+    /// For `watch_model_job` and `cancel_model_job`.
+    #[serde(default)]
+    pub job: Option<u32>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct WebsiteRefreshed {
+    pub changes: Vec<PageChange>,
+    /// The pages that were to be added or updated, but couldn't be read. Their facts stay as they are.
+    pub failed: Vec<UnreadPage>,
+    /// To take it all back, pass each to `undo`, in this order.
+    pub undo: Vec<u64>,
+}
+
+/// The lines that a reading changed in one fact.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PageChange {
+    pub fact: DocumentId,
+    pub title: String,
+    pub url: String,
+    pub is_new: bool,
+    pub added: Vec<String>,
+    /// The site's own earlier lines.
+    pub removed: Vec<String>,
+    /// The user's corrections that gave way to the site's newer lines.
+    pub overruled: Vec<String>,
+}

@@ -1,0 +1,145 @@
+//! The pages of a website that weren't read, and reading it again.
+
+use serde_json::{Value, json};
+use testkit::sites::Site;
+
+use super::website::{ABOUT, allow, each};
+use crate::ada::{self, Program, ask};
+
+fn read(program: &impl Program, site: &Site) -> Value {
+    allow(program, &site.exception());
+    ask(program, "read_website", json!({ "url": site.url() }))
+}
+
+/// Returns a request that names the persona.
+fn accept(program: &impl Program, read: &Value) -> Value {
+    let request = json!({ "proposal": read["proposal"], "pages": read["pages"], "unread": read["unread"] });
+    json!({ "persona": ask(program, "accept_website", request)["persona"] })
+}
+
+fn facts(program: &impl Program) -> String {
+    each(&ask(program, "list_facts", json!({})), "/text").concat()
+}
+
+fn page(site: &Site, path: &str, reason: &str) -> Value {
+    json!({ "url": format!("{}{path}", site.url()), "reason": reason })
+}
+
+/// Twelve pages whose links say nothing. Only the last has a price.
+fn guest_house() -> Site {
+    let site = Site::empty();
+    let links: String = (0..12).map(|number| format!("<a href=/s{number}>Strona</a>")).collect();
+    site.put("/", 200, format!("<nav>{links}</nav>{ABOUT}"));
+    for number in 0..12 {
+        let own = if number == 11 { "A sack costs 40 zł".to_owned() } else { format!("This is room {number}") };
+        site.put(&format!("/s{number}"), 200, format!("<p>{own}, and we are glad to tell you more when you visit us."));
+    }
+    site
+}
+
+fn publish_prices(site: &Site, rye: u8, oats: u8) {
+    site.put("/", 200, format!("{ABOUT}<p>Rye costs £{rye}.</p><p>Oats cost £{oats}.</p>"));
+}
+
+#[test]
+fn a_page_with_prices_is_kept_in_any_language_and_the_others_can_be_added() {
+    let (_folder, _, _, program) = ada::start();
+    let site = guest_house();
+    let found = read(&program, &site);
+    assert!(each(&found["proposal"]["facts"], "/text").concat().contains("40 zł"));
+    assert_eq!(found["unread"], json!(["s8", "s9", "s10"].map(|path| page(&site, path, "not_chosen"))));
+    assert_eq!(ask(&program, "propose_persona", json!({ "url": site.url() }))["skipped"], json!([]));
+
+    let add = json!([format!("{}s9", site.url())]);
+    let more = ask(&program, "read_website", json!({ "url": site.url(), "add": add, "skip_images": true }));
+    assert!(each(&more["proposal"]["facts"], "/text").concat().contains("room 9"));
+
+    let of = accept(&program, &found);
+    let added = ask(&program, "refresh_website", json!({ "persona": of["persona"], "add": add }));
+    assert_eq!(json!(each(&added["changes"], "/url")), add);
+    assert_eq!(added["changes"][0]["is_new"], true);
+    let unread = ["s8", "s10"].map(|path| page(&site, path, "not_chosen"));
+    assert_eq!(ask(&program, "get_website", of.clone())["unread"], json!(unread));
+
+    site.put("/s9", 200, "<p>This is the new sauna, and we are glad to tell you more when you visit us.");
+    ask(&program, "refresh_website", of);
+    assert!(facts(&program).contains("new sauna"), "an added page is kept current");
+}
+
+#[test]
+fn reading_again_keeps_a_correction_and_says_what_changed() {
+    let (_folder, _, _, program) = ada::start();
+    let site = Site::empty();
+    publish_prices(&site, 4, 5);
+    let mut found = read(&program, &site);
+    let text = &mut found["proposal"]["facts"][0]["text"];
+    *text = json!(text.as_str().unwrap().replace("£4", "£3"));
+    let of = accept(&program, &found);
+    let refresh = || ask(&program, "refresh_website", of.clone());
+    let lines = |refreshed: &Value| json!(["added", "removed", "overruled"].map(|list| &refreshed["changes"][0][list]));
+    assert_eq!(refresh(), json!({ "changes": [], "failed": [], "undo": [] }));
+
+    publish_prices(&site, 4, 6);
+    let refreshed = refresh();
+    assert_eq!(lines(&refreshed), json!([["Oats cost £6."], ["Oats cost £5."], []]));
+    assert!(facts(&program).contains("Rye costs £3.\nOats cost £6."));
+    for undo in refreshed["undo"].as_array().unwrap() {
+        ask(&program, "undo", json!({ "undo": undo }));
+    }
+    assert!(facts(&program).contains("Rye costs £3.\nOats cost £5."));
+    assert_eq!(lines(&refresh()), lines(&refreshed), "an undone reading is no correction");
+
+    publish_prices(&site, 7, 6);
+    assert_eq!(lines(&refresh()), json!([["Rye costs £7."], [], ["Rye costs £3."]]));
+}
+
+#[test]
+fn setting_up_again_keeps_an_edit_of_the_fact() {
+    let (_folder, _, _, program) = ada::start();
+    let site = Site::empty();
+    allow(&program, &site.exception());
+    let set_up = || {
+        let proposal = ask(&program, "propose_persona", json!({ "url": site.url() }))["proposal"].take();
+        ask(&program, "accept_persona", json!({ "proposal": proposal }));
+    };
+    publish_prices(&site, 4, 5);
+    set_up();
+    let listed = ask(&program, "list_facts", json!({}));
+    let fact = listed.as_array().unwrap().iter().find(|fact| fact["kind"] == "page").unwrap();
+    let text = fact["text"].as_str().unwrap().replace("£4", "£3");
+    ask(&program, "save_fact", json!({ "fact": fact["id"], "text": text }));
+    publish_prices(&site, 4, 6);
+    set_up();
+    assert!(facts(&program).contains("Rye costs £3.\nOats cost £6."));
+}
+
+#[test]
+fn a_page_that_was_left_out_stays_out_and_one_that_is_gone_keeps_its_fact() {
+    let (_folder, _, _, program) = ada::start();
+    let site = Site::empty();
+    site.put("/", 200, format!("<nav><a href=/menu>Menu</a><a href=/about>About</a></nav>{ABOUT}"));
+    site.put("/menu", 200, "<p>A sack of rye costs £40, and we bring it to your door on any day of the week.");
+    site.put("/about", 200, "<p>Our grandmother bought the mill after the great flood, and rebuilt its wheel.");
+    let mut found = read(&program, &site);
+    found["proposal"]["facts"].as_array_mut().unwrap().retain(|fact| !fact["url"].as_str().unwrap().ends_with("about"));
+    let of = accept(&program, &found);
+
+    site.put("/menu", 404, "");
+    let refreshed = ask(&program, "refresh_website", of.clone());
+    assert_eq!(refreshed["changes"], json!([]));
+    assert_eq!(refreshed["failed"], json!([page(&site, "menu", "not_found")]));
+    assert!(facts(&program).contains("£40") && !facts(&program).contains("grandmother"));
+    let unread = json!([page(&site, "about", "left_out"), page(&site, "menu", "not_found")]);
+    assert_eq!(ask(&program, "get_website", of.clone())["unread"], unread);
+
+    ask(&program, "refresh_website", json!({ "persona": of["persona"], "add": [unread[0]["url"]] }));
+    assert!(facts(&program).contains("grandmother"));
+}
+
+#[test]
+fn a_persona_without_a_website_has_none_to_read_again() {
+    let (_folder, _, _, program) = ada::start();
+    let of = accept(&program, &ask(&program, "read_website", json!({ "text": "Stone Wheel\nWe mill rye." })));
+    assert_eq!(ask(&program, "get_website", of.clone()), Value::Null);
+    program.call("refresh_website", of).unwrap_err();
+}
