@@ -96,3 +96,31 @@ unscheduled-count =
     }
 answer-other-zone = „{ $title }“ wurde für „{ $slot }“ geschrieben und ist für { $to } in der Zeitzone { $zone } geplant.
 answer-poll-unused = Die Umfrage in „{ $title }“ ist auf { $networks } nicht möglich. Prüfen Sie, ob das Bild des Beitrags ihre Antworten zeigt: { $choices }
+edits-shown =
+    { $count ->
+        [one] Die KI sieht { $count } Ihrer Änderungen und folgt ihr erst, wenn weitere dazu passen.
+       *[other] Die KI sieht { $count } Ihrer Änderungen und folgt dem, was sie gemeinsam haben.
+    }
+discards-topic =
+    { $count ->
+        [one] Sie haben { $count } Entwurf wegen des Themas verworfen.
+       *[other] Sie haben { $count } Entwürfe wegen des Themas verworfen.
+    }
+discards-voice =
+    { $count ->
+        [one] Sie haben { $count } Entwurf wegen des Tons verworfen.
+       *[other] Sie haben { $count } Entwürfe wegen des Tons verworfen.
+    }
+discards-untrue =
+    { $count ->
+        [one] Sie haben { $count } Entwurf als unwahr verworfen.
+       *[other] Sie haben { $count } Entwürfe als unwahr verworfen.
+    }
+discards-picture =
+    { $count ->
+        [one] Sie haben { $count } Entwurf wegen des Bildes verworfen.
+       *[other] Sie haben { $count } Entwürfe wegen des Bildes verworfen.
+    }
+result-better = Lief deutlich besser als üblich: { $format }. Verglichene Beiträge: { $count }.
+result-worse = Lief deutlich schlechter als üblich: { $format }. Verglichene Beiträge: { $count }.
+result-post = „{ $text }“ kam gut an. { $evidence }

@@ -181,3 +181,11 @@ approved-passed =
         [one] { $count } freigegebener Entwurf hat seine Zeit verpasst.
        *[other] { $count } freigegebene Entwürfe haben ihre Zeit verpasst.
     }
+chat-short = Kurzes Briefing, falls der Chat das ganze ablehnt
+why-discarded = Warum haben Sie „{ $title }“ verworfen?
+why-topic = Falsches Thema
+why-voice = Nicht unser Ton
+why-untrue = Stimmt nicht
+why-picture = Schlechtes Bild
+why-noted = Für den nächsten Plan notiert.
+show-edits = Änderungen anzeigen

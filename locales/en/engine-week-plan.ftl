@@ -132,3 +132,39 @@ unscheduled-count =
 answer-other-zone = “{ $title }” was written for “{ $slot }”, and is planned for { $to } in the time zone { $zone }.
 # $title (String), $networks (String), $choices (String)
 answer-poll-unused = The poll in “{ $title }” can’t be posted on { $networks }. Check whether the post’s picture shows its choices: { $choices }
+# $count (Number)
+edits-shown =
+    { $count ->
+        [one] The AI sees { $count } of your edits, and follows it only if more agree.
+       *[other] The AI sees { $count } of your edits, and follows what they share.
+    }
+# $count (Number)
+discards-topic =
+    { $count ->
+        [one] You discarded { $count } draft because of the topic.
+       *[other] You discarded { $count } drafts because of the topic.
+    }
+# $count (Number)
+discards-voice =
+    { $count ->
+        [one] You discarded { $count } draft because of the voice.
+       *[other] You discarded { $count } drafts because of the voice.
+    }
+# $count (Number)
+discards-untrue =
+    { $count ->
+        [one] You discarded { $count } draft as untrue.
+       *[other] You discarded { $count } drafts as untrue.
+    }
+# $count (Number)
+discards-picture =
+    { $count ->
+        [one] You discarded { $count } draft because of the picture.
+       *[other] You discarded { $count } drafts because of the picture.
+    }
+# $format (String), $count (Number)
+result-better = Did clearly better than usual: { $format }. Posts compared: { $count }.
+# $format (String), $count (Number)
+result-worse = Did clearly worse than usual: { $format }. Posts compared: { $count }.
+# $text (String), $evidence (String)
+result-post = “{ $text }” did well. { $evidence }

@@ -202,3 +202,12 @@ approved-passed =
         [one] { $count } approved draft has missed its time.
        *[other] { $count } approved drafts have missed their times.
     }
+chat-short = Short brief, for a chat that refuses the full one
+# $title (String)
+why-discarded = Why did you discard “{ $title }”?
+why-topic = Wrong topic
+why-voice = Not our voice
+why-untrue = Not true
+why-picture = Bad picture
+why-noted = Noted for the next plan.
+show-edits = Show the edits

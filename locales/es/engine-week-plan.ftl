@@ -96,3 +96,31 @@ unscheduled-count =
     }
 answer-other-zone = «{ $title }» se escribió para «{ $slot }» y está planificada para el { $to } en la zona horaria { $zone }.
 answer-poll-unused = La encuesta de «{ $title }» no se puede publicar en { $networks }. Revisa si la imagen muestra sus opciones: { $choices }
+edits-shown =
+    { $count ->
+        [one] La IA ve { $count } de tus cambios y solo lo sigue si otros coinciden.
+       *[other] La IA ve { $count } de tus cambios y sigue lo que tienen en común.
+    }
+discards-topic =
+    { $count ->
+        [one] Descartaste { $count } borrador por el tema.
+       *[other] Descartaste { $count } borradores por el tema.
+    }
+discards-voice =
+    { $count ->
+        [one] Descartaste { $count } borrador por la voz.
+       *[other] Descartaste { $count } borradores por la voz.
+    }
+discards-untrue =
+    { $count ->
+        [one] Descartaste { $count } borrador por datos falsos.
+       *[other] Descartaste { $count } borradores por datos falsos.
+    }
+discards-picture =
+    { $count ->
+        [one] Descartaste { $count } borrador por la imagen.
+       *[other] Descartaste { $count } borradores por la imagen.
+    }
+result-better = Funcionó claramente mejor de lo habitual: { $format }. Publicaciones comparadas: { $count }.
+result-worse = Funcionó claramente peor de lo habitual: { $format }. Publicaciones comparadas: { $count }.
+result-post = «{ $text }» funcionó bien. { $evidence }

@@ -181,3 +181,11 @@ approved-passed =
         [one] Ya pasó la hora de { $count } borrador aprobado.
        *[other] Ya pasó la hora de { $count } borradores aprobados.
     }
+chat-short = Briefing corto, si el chat rechaza el completo
+why-discarded = ¿Por qué descartaste «{ $title }»?
+why-topic = Tema equivocado
+why-voice = No es nuestra voz
+why-untrue = No es cierto
+why-picture = Mala imagen
+why-noted = Anotado para el próximo plan.
+show-edits = Mostrar los cambios

@@ -96,3 +96,31 @@ unscheduled-count =
     }
 answer-other-zone = « { $title } » a été écrit pour « { $slot } » et est prévu pour le { $to } dans le fuseau horaire { $zone }.
 answer-poll-unused = Le sondage de « { $title } » ne peut pas être publié sur { $networks }. Vérifiez que l’image montre ses choix : { $choices }
+edits-shown =
+    { $count ->
+        [one] L’IA voit { $count } de vos modifications et ne la suit que si d’autres la confirment.
+       *[other] L’IA voit { $count } de vos modifications et suit ce qu’elles ont en commun.
+    }
+discards-topic =
+    { $count ->
+        [one] Vous avez écarté { $count } brouillon à cause du sujet.
+       *[other] Vous avez écarté { $count } brouillons à cause du sujet.
+    }
+discards-voice =
+    { $count ->
+        [one] Vous avez écarté { $count } brouillon à cause du ton.
+       *[other] Vous avez écarté { $count } brouillons à cause du ton.
+    }
+discards-untrue =
+    { $count ->
+        [one] Vous avez écarté { $count } brouillon à cause d’une erreur.
+       *[other] Vous avez écarté { $count } brouillons à cause d’une erreur.
+    }
+discards-picture =
+    { $count ->
+        [one] Vous avez écarté { $count } brouillon à cause de l’image.
+       *[other] Vous avez écarté { $count } brouillons à cause de l’image.
+    }
+result-better = Nettement mieux que d’habitude : { $format }. Publications comparées : { $count }.
+result-worse = Nettement moins bien que d’habitude : { $format }. Publications comparées : { $count }.
+result-post = « { $text } » a bien marché. { $evidence }

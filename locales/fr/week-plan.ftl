@@ -181,3 +181,11 @@ approved-passed =
         [one] L’horaire de { $count } brouillon approuvé est passé.
        *[other] L’horaire de { $count } brouillons approuvés est passé.
     }
+chat-short = Brief court, si le chat refuse le brief complet
+why-discarded = Pourquoi avez-vous écarté « { $title } » ?
+why-topic = Mauvais sujet
+why-voice = Pas notre ton
+why-untrue = C’est faux
+why-picture = Mauvaise image
+why-noted = Noté pour le prochain plan.
+show-edits = Afficher les modifications

@@ -96,3 +96,31 @@ unscheduled-count =
     }
 answer-other-zone = “{ $title }” foi escrito para “{ $slot }” e está planejado para { $to } no fuso horário { $zone }.
 answer-poll-unused = A enquete de “{ $title }” não pode ser publicada em { $networks }. Confira se a imagem mostra as opções: { $choices }
+edits-shown =
+    { $count ->
+        [one] A IA vê { $count } das suas edições e só a segue se outras concordarem.
+       *[other] A IA vê { $count } das suas edições e segue o que elas têm em comum.
+    }
+discards-topic =
+    { $count ->
+        [one] Você descartou { $count } rascunho por causa do tema.
+       *[other] Você descartou { $count } rascunhos por causa do tema.
+    }
+discards-voice =
+    { $count ->
+        [one] Você descartou { $count } rascunho por causa da voz.
+       *[other] Você descartou { $count } rascunhos por causa da voz.
+    }
+discards-untrue =
+    { $count ->
+        [one] Você descartou { $count } rascunho por informação falsa.
+       *[other] Você descartou { $count } rascunhos por informação falsa.
+    }
+discards-picture =
+    { $count ->
+        [one] Você descartou { $count } rascunho por causa da imagem.
+       *[other] Você descartou { $count } rascunhos por causa da imagem.
+    }
+result-better = Foi claramente melhor que o normal: { $format }. Posts comparados: { $count }.
+result-worse = Foi claramente pior que o normal: { $format }. Posts comparados: { $count }.
+result-post = “{ $text }” foi bem. { $evidence }

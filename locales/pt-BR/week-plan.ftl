@@ -181,3 +181,11 @@ approved-passed =
         [one] O horário de { $count } rascunho aprovado já passou.
        *[other] O horário de { $count } rascunhos aprovados já passou.
     }
+chat-short = Briefing curto, se o chat recusar o completo
+why-discarded = Por que você descartou “{ $title }”?
+why-topic = Tema errado
+why-voice = Não é a nossa voz
+why-untrue = Não é verdade
+why-picture = Imagem ruim
+why-noted = Anotado para o próximo plano.
+show-edits = Mostrar as edições

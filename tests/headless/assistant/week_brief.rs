@@ -118,6 +118,85 @@ fn the_brief_shows_its_own_personas_edits_until_they_are_forgotten() {
     assert!(!text(&persona).contains("Cheerio"));
 }
 
+fn feedback(program: &impl Program, persona: &Value) -> Value {
+    ask(program, "list_plan_feedback", json!({ "persona": persona }))
+}
+
+fn brief_text(program: &impl Program, persona: &Value) -> String {
+    brief(program, persona)["text"].as_str().unwrap().to_owned()
+}
+
+#[test]
+fn a_preference_that_cites_two_edits_is_kept_for_its_persona_until_it_is_forgotten() {
+    const RULE: &str = "Close with a cheerful farewell.";
+    let scene = Scene::bare();
+    let app = &scene.laptop;
+    let persona = set_up(app, &["linkedin"]);
+    let mut answer = answer(&brief(app, &persona));
+    paste(app, &persona, &answer.to_string());
+    for draft in drafts(app) {
+        edit(app, &draft, &format!("{} Cheerio", draft["text"].as_str().unwrap()));
+    }
+    // the edited drafts fill their week
+    let next = |persona: &Value| {
+        let brief =
+            ask(app, "get_week_brief", json!({ "persona": persona, "from": next_week() + jiff::Span::new().days(7) }));
+        brief["text"].as_str().unwrap().to_owned()
+    };
+    let text = next(&persona);
+    let numbers: Vec<&str> = text.lines().filter_map(|line| line.strip_prefix("Draft ")).collect();
+    answer["preferences"] = json!([{ "rule": RULE, "edits": numbers }, { "rule": "Shout.", "edits": [1, 2] }]);
+    for _ in 0..2 {
+        paste(app, &persona, &answer.to_string());
+    }
+    let listed = feedback(app, &persona);
+    let outline = |item: &Value| json!([item["kind"], list(&item["edits"]).len()]);
+    assert_eq!(Value::from_iter(list(&listed).iter().map(outline)), json!([["preference", 2], ["edits", 3]]));
+    assert_eq!(listed[0]["sentence"], RULE);
+    assert!(next(&persona).contains(RULE));
+
+    let other = add_persona(app, "Gym", &json!([]));
+    ask(app, "save_fact", json!({ "persona": other, "title": "Classes", "text": "Our zenith class starts at noon." }));
+    let post = json!({ "text": "Join us at noon.", "support": ["Our zenith class starts at noon."] });
+    paste(app, &other, &json!({ "preferences": answer["preferences"], "posts": [post] }).to_string());
+    assert_eq!(feedback(app, &other), json!([]));
+
+    ask(app, "forget_plan_lessons", json!({ "persona": persona, "lesson": listed[0]["key"] }));
+    paste(app, &persona, &answer.to_string());
+    assert_eq!(feedback(app, &persona), json!([]));
+    assert!(!next(&persona).contains(RULE));
+}
+
+#[test]
+fn the_reason_for_a_discard_reaches_the_brief_until_it_is_forgotten() {
+    let scene = Scene::bare();
+    let app = &scene.laptop;
+    let persona = set_up(app, &["linkedin"]);
+    paste(app, &persona, &answer(&brief(app, &persona)).to_string());
+    let post = drafts(app)[0]["post"].take();
+    let why = json!({ "post": post, "reason": "not_our_voice" });
+    assert!(app.call("explain_discard", why.clone()).is_err(), "it isn't discarded yet");
+    ask(app, "discard_planned_drafts", json!({ "posts": [post] }));
+    ask(app, "explain_discard", why);
+    let listed = feedback(app, &persona);
+    assert_eq!(listed[0]["sentence"], "You discarded 1 draft because of the voice.");
+    assert!(brief_text(app, &persona).contains("Not the owner's voice: Dense, moist"));
+    ask(app, "forget_plan_lessons", json!({ "persona": persona, "lesson": listed[0]["key"] }));
+    assert!(!brief_text(app, &persona).contains("Not the owner's voice"));
+}
+
+#[test]
+fn the_short_brief_fits_and_its_answer_is_imported() {
+    let scene = Scene::bare();
+    let persona = set_up(&scene.laptop, &["linkedin"]);
+    let story = "We take our time over every loaf that leaves the oven.\n".repeat(300);
+    scene.ask("save_fact", json!({ "persona": persona, "title": "Story", "text": story }));
+    let short = scene.ask("get_week_brief", json!({ "persona": persona, "from": next_week(), "short": true }));
+    assert!(short["text"].as_str().unwrap().chars().count() <= 10_000);
+    assert!(brief_text(&scene.laptop, &persona).chars().count() > 20_000);
+    assert_eq!(list(&paste(&scene.laptop, &persona, &answer(&short).to_string())["added"]).len(), 3);
+}
+
 #[test]
 fn a_post_that_repeats_both_words_and_topic_is_reported_once() {
     let scene = Scene::bare();
@@ -243,10 +322,14 @@ fn a_capable_model_plans_the_week_and_gets_its_doubtful_post_back_once() {
     scene.choose("relayed");
     scene.model.take_requests();
     scene.model.will_say(&[&good.to_string().replace("rye is £5.20", "rye is £4.20"), &good["posts"][0].to_string()]);
+    scene.model.will_say(&["All is well."]);
     let planned = plan(&scene.laptop);
     assert_eq!(json!([list(&planned["added"]).len(), planned["written"], planned["stopped"]]), json!([3, 3, null]));
     let requests = scene.model.take_requests();
-    assert!(requests.len() == 2 && String::from_utf8_lossy(&requests[1].body).contains("instead of"));
+    assert!(requests.len() == 3 && String::from_utf8_lossy(&requests[1].body).contains("instead of"));
+    let reading = String::from_utf8_lossy(&requests[2].body);
+    assert!(reading.contains("## Post ") && !reading.contains("Brief for a week"), "it is read in a new conversation");
+    assert_eq!(list(&scene.ask("list_plan_warnings", json!({}))["unread"]).len(), 3, "that was no answer");
     let week = drafts(&scene.laptop);
     assert_eq!(json!([week[0]["text"], week[0]["model"], week[0]["problems"]]), json!([RYE, "relayed", []]));
 

@@ -26,6 +26,9 @@ pub struct GetWeekBrief {
     /// The `piece` of `draft_piece`, or any other fact. The brief then asks only for posts about it, and `from` is ignored.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub piece: Option<DocumentId>,
+    /// At most 10,000 characters, for a chat that refuses more. It has less material, and asks for at most seven posts.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub short: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]

@@ -10,7 +10,9 @@ use yew::prelude::*;
 use super::answer::{Answer, FIELD, refusal};
 use super::contact_sheet::{COPY_PHOTOS, ContactSheet};
 use crate::backend::{Query, use_query};
-use crate::components::{Button, Dialog, Glyph, Icon, IconButton, Look, Notice, NoticeTone, Segmented, TextArea};
+use crate::components::{
+    Button, Dialog, Glyph, Icon, IconButton, Look, Notice, NoticeTone, Segmented, Switch, TextArea,
+};
 use crate::frame::context::use_frame;
 use crate::platform;
 use crate::screens::assistant::ModelSetup;
@@ -43,6 +45,8 @@ pub struct Props {
     pub has_model: bool,
     /// This week (0) or the one after it (1).
     pub onweek: Callback<i32>,
+    /// Whether the brief is to take its short form.
+    pub onshort: Callback<bool>,
     /// The models are shown. Keep this mounted from then on, or `onmodel` never comes.
     pub onchoosing: Callback<()>,
     /// The user has chosen a model here.
@@ -111,6 +115,7 @@ pub fn Chat(props: &Props) -> Html {
                         disabled={is_refused} busy={brief.is_none() && !is_refused} onclick={copy.clone()}>{ t.chat_copy_brief() }</Button>
                     <Button id="plan-read-brief" look={Look::Quiet} disabled={brief.is_none()} onclick={show.reform(|_: MouseEvent| true)}>{ t.chat_read_brief() }</Button>
                 </div>
+                <Switch id="plan-short-brief" label={t.chat_short()} on={props.request.short} onchange={props.onshort.clone()} />
             </li>
             if let Some(image) = props.brief.data.as_ref().and_then(|brief| brief.contact_sheet.clone()) { <ContactSheet {image} /> }
             <li class="stack">

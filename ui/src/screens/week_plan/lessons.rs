@@ -1,5 +1,6 @@
 //! What the plan has learned from the user's decisions, and how to make it forget.
 
+use contract::plan_feedback::{EditView, ListPlanFeedback};
 use contract::week_plan::{ForgetPlanLessons, ListPlanLessons};
 use domain::id::PersonaId;
 use yew::prelude::*;
@@ -20,21 +21,38 @@ pub fn Lessons(props: &Props) -> Html {
     let (t, persona) = (texts.week_plan, Some(props.persona));
     let learned = use_query(ListPlanLessons { persona });
     let forget = Callback::from(move |lesson| toaster.run(ForgetPlanLessons { persona, lesson }, t.forgotten()));
-    let body = view(&learned, Html::default(), |learned| {
-        let lessons = learned.lessons.iter().map(|lesson| {
-            let key = lesson.key.clone();
-            html! {
-                <li key={lesson.key.clone()} class="row">
-                    <span class="grow">{ &lesson.sentence }</span>
-                    if props.may_edit {
-                        <IconButton icon={Icon::Cross} label={format!("{}: {}", t.forget(), lesson.sentence)} onclick={forget.reform(move |_: MouseEvent| Some(key.clone()))} />
+    let feedback = use_query(ListPlanFeedback { persona });
+    let pair = |edit: &EditView| {
+        html! { <blockquote class="plan-edit"><p class="muted" dir="auto"><del>{ &edit.draft }</del></p><p dir="auto">{ &edit.edited }</p></blockquote> }
+    };
+    let row = |sentence: &str, key: Option<&String>, edits: &[EditView]| {
+        let onclick =
+            key.filter(|_| props.may_edit).cloned().map(|key| forget.reform(move |_: MouseEvent| Some(key.clone())));
+        html! {
+            <li>
+                <div class="row">
+                    <span class="grow" dir="auto">{ sentence.to_owned() }</span>
+                    if let Some(onclick) = onclick {
+                        <IconButton icon={Icon::Cross} label={format!("{}: {sentence}", t.forget())} {onclick} />
                     }
-                </li>
-            }
-        });
+                </div>
+                if !edits.is_empty() {
+                    <details><summary class="muted">{ t.show_edits() }</summary>{ edits.iter().map(pair).collect::<Html>() }</details>
+                }
+            </li>
+        }
+    };
+    let body = view(&learned, Html::default(), |learned| {
+        let items = feedback.data.iter().flat_map(|all| all.iter());
+        // results don't come from the user's decisions
+        let has_taught = !learned.lessons.is_empty() || items.clone().any(|item| item.key.is_some());
+        let lessons = learned.lessons.iter().map(|lesson| row(&lesson.sentence, Some(&lesson.key), &[]));
+        let rows: Vec<Html> =
+            lessons.chain(items.map(|item| row(&item.sentence, item.key.as_ref(), &item.edits))).collect();
         html! {
             <>
-                if learned.lessons.is_empty() { <p class="muted">{ t.nothing_learned() }</p> } else { <ul>{ for lessons }</ul> }
+                if !has_taught && feedback.data.is_some() { <p class="muted">{ t.nothing_learned() }</p> }
+                if !rows.is_empty() { <ul class="stack">{ rows.into_iter().collect::<Html>() }</ul> }
                 if learned.kept + learned.edited + learned.discarded > 0 {
                     <div class="row wrap">
                         <p class="grow muted">{ t.decisions(learned.kept, learned.edited, learned.discarded) }</p>

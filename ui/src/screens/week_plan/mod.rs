@@ -6,12 +6,16 @@ mod calendar;
 mod card;
 mod chat;
 mod contact_sheet;
+mod discard;
 mod empty;
 mod entry;
 mod lessons;
+mod news;
 mod notices;
 mod piece;
 mod review;
+mod unchecked;
+mod warnings;
 
 use std::cell::Cell;
 

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use contract::ApiError;
 use contract::accounts::ListAccounts;
 use contract::models::{GetAssistant, ModelFault};
+use contract::plan_warnings::ListPlanWarnings;
 use contract::week_brief::PieceDrafted;
 use contract::week_plan::{
     Another, CancelDraftWeek, DiscardPlannedDrafts, DraftWeek, KeepPlannedDraft, PlannedDraftReplaced,
@@ -23,10 +24,13 @@ use super::answer::{left_over, remarks, use_answer};
 use super::calendar::use_planned_drafts;
 use super::card::{Act, Card, Stage, element_id};
 use super::chat::{COPY, Chat, brief_request, use_local_only};
+use super::discard::WhyDiscarded;
 use super::empty::NoDrafts;
 use super::entry::take_request;
 use super::lessons::Lessons;
+use super::news::WeekNews;
 use super::notices::{NoAccount, outcome, progress, summary, use_connect};
+use super::unchecked::Unchecked;
 use crate::backend::{call, use_action, use_query, use_query_for, use_query_if};
 use crate::components::{Bar, Button, Glyph, Icon, Look, Menu, MenuItem, Notice, Skeleton, To, use_steady, view};
 use crate::frame::context::{Bound, Undoable, use_commands, use_frame};
@@ -85,6 +89,7 @@ pub fn Review(props: &Props) -> Html {
     let (planned, panel) = (use_planned_drafts(), use_panel());
     let may_edit = !use_reads_only(Some(persona));
     let clients = use_client_marks();
+    let checks = use_query(ListPlanWarnings { persona: Some(persona) }).data.unwrap_or_default();
     let has_team = use_team().is_some();
     let has_model = use_query(GetAssistant {}).data.map(|assistant| assistant.model.is_some());
     let has_account = use_query_for(Some(persona), ListAccounts {}).data.map(|accounts| !accounts.is_empty());
@@ -197,6 +202,8 @@ pub fn Review(props: &Props) -> Html {
     let is_offered = may_plan && has_model.is_some() && panel.opened.is_none() && wants_chat.unwrap_or(needs_chat);
     let mut request = brief_request(persona, first_day(*weeks));
     request.piece = piece.as_ref().and_then(|done| done.piece);
+    let is_short = use_state_eq(|| false);
+    request.short = *is_short;
     let brief = use_query_if((is_offered && !is_running && !is_local_only).then(|| request.clone()));
     // an empty page says itself why there is no brief
     let has_chat = is_offered && (current.is_some() || wants_chat.is_some() || is_running || brief.data.is_some());
@@ -224,7 +231,9 @@ pub fn Review(props: &Props) -> Html {
         write_in(post);
         post
     });
+    let discarded = use_state_eq(|| None::<(PostId, AttrValue)>);
     let act = {
+        let discarded = discarded.setter();
         let (data, toaster, position) = (data.clone(), toaster.clone(), position.setter());
         let (open, replacing) = (open.clone(), replacing.clone());
         let (opened, close) = (panel.opened.and_then(|opened| opened.post), panel.close.clone());
@@ -239,7 +248,10 @@ pub fn Review(props: &Props) -> Html {
                 Act::Select => {}
                 Act::Keep => toaster.run_quietly(KeepPlannedDraft { post, kept: !draft.kept }),
                 Act::Edit => open.emit(post),
-                Act::Discard => toaster.run(DiscardPlannedDrafts { posts: vec![post] }, t.discarded(title(draft))),
+                Act::Discard => {
+                    toaster.run(DiscardPlannedDrafts { posts: vec![post] }, t.discarded(title(draft)));
+                    discarded.set(Some((post, title(draft).to_owned().into())));
+                }
                 Act::Replace(with) => {
                     if !replacing.borrow_mut().insert(post) {
                         return;
@@ -347,7 +359,8 @@ pub fn Review(props: &Props) -> Html {
             _ => Stage::Ready,
         };
         let (is_current, has_model) = (current == Some(draft.post), has_model == Some(true));
-        html! { <Card key={draft.post.to_string()} draft={(*draft).clone()} {stage} {is_current} {has_model} {may_edit} clients={clients.clone()} act={act.clone()} /> }
+        let checks = checks.drafts.iter().find(|checks| checks.post == draft.post).cloned();
+        html! { <Card key={draft.post.to_string()} draft={(*draft).clone()} {checks} {stage} {is_current} {has_model} {may_edit} clients={clients.clone()} act={act.clone()} /> }
     });
     let cards: Html = cards.collect();
     let body = view(&planned, html! { <Skeleton rows=6 /> }, |_| match drafts.is_empty() {
@@ -400,8 +413,9 @@ pub fn Review(props: &Props) -> Html {
                     if let Some((done, week)) = result { { outcome(done, week, has_team, &open, texts) } }
                     if let Some(done) = imported { { remarks(done, &toaster) }{ left_over(done, texts) } }
                     if may_edit { <SuggestedName {persona} /><RedrawQuestion {persona} />{ add.notice } }
+                    if may_edit { <WeekNews {persona} /> }
                     if has_chat {
-                        <Chat {request} {brief} piece={piece.as_ref().map(|done| AttrValue::from(done.title.clone()))} answer={answer.clone()} {is_local_only} has_model={has_model == Some(true)} onweek={weeks.setter().to_callback()}
+                        <Chat {request} {brief} piece={piece.as_ref().map(|done| AttrValue::from(done.title.clone()))} answer={answer.clone()} {is_local_only} has_model={has_model == Some(true)} onweek={weeks.setter().to_callback()} onshort={is_short.setter().to_callback()}
                             onchoosing={show_chat.reform(|()| true)} {onmodel} onclose={show_chat.reform(|()| false)} />
                         if unwritten > 0 && may_chat && piece.is_none() { <p class="sm muted">{ texts.week_plan.chat_replaces() }</p> }
                     } else if is_idle && unwritten > 0 && has_model == Some(true) {
@@ -410,6 +424,10 @@ pub fn Review(props: &Props) -> Html {
                     if let Some(shortfall) = shortfall.filter(|shortfall| is_idle && !(has_chat && *shortfall == Shortfall::NoTopics)) {
                         <Notice>{ if shortfall == Shortfall::NoTopics { t.few_topics() } else { t.no_more_slots() } }</Notice>
                     }
+                    if let Some((post, title)) = (*discarded).clone().filter(|(post, _)| !is_listed(post)) {
+                        <WhyDiscarded {post} {title} onclose={discarded.setter().to_callback().reform(|()| None)} />
+                    }
+                    if !is_writing { <Unchecked {persona} checks={checks.clone()} {may_chat} /> }
                     { body }
                     if may_plan { <Questions {persona} /> }
                 </div>

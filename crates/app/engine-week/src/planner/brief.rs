@@ -2,8 +2,8 @@
 
 use assistant::by_rules::Candidate;
 use assistant::week::code::{self, short_id};
-use assistant::week::edits::{self, Edit};
-use assistant::week::{Photo, Slot, Source, Week};
+use assistant::week::form::{self, SHORT_SLOTS_MAX};
+use assistant::week::{Photo, Slot, Source, Week, feedback};
 use contract::ApiError;
 use contract::assistant::Source as Text;
 use contract::models::ModelFault;
@@ -11,13 +11,13 @@ use contract::week_brief::{GetWeekBrief, WeekBrief};
 use contract::week_plan::{Topic, TopicKind};
 use domain::document::Typed;
 use domain::document::fact::{Fact, FactKind};
-use domain::document::plan_memory::PlanMemory;
 use domain::document::planned_draft::Format;
 use domain::id::MediaId;
 use domain::job::plus;
 use domain::post::Card;
 use engine_assistant::ai::model::is_local_only;
 use engine_assistant::ai::{bad_request, voice, writer};
+use engine_assistant::facts::news::CurrentNews;
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
 use jiff::ToSpan as _;
@@ -54,11 +54,14 @@ async fn get_week_brief(call: &Call, command: GetWeekBrief) -> Result<WeekBrief,
         Some(_) => planner.piece_places().await?,
         None => planner.places(&days, &candidates, may_go).await?,
     };
-    places.truncate(SLOTS_MAX);
+    places.truncate(if command.short { SHORT_SLOTS_MAX } else { SLOTS_MAX });
     if places.is_empty() {
         return Err(bad_request(engine.texts().week_plan.brief_no_slots()));
     }
-    let week = planner.week(&places, candidates).await?.for_writer();
+    let mut week = planner.week(&places, candidates).await?.for_writer();
+    if command.short {
+        form::shorten(&mut week);
+    }
     if week.sources.is_empty() {
         return Err(bad_request(engine.texts().week_plan.brief_no_facts()));
     }
@@ -151,8 +154,8 @@ impl Planner {
         week.used = lately.map(|entry| entry.proposal.topic.clone()).collect();
         let posts = voice::posts_of(engine, persona).await?;
         week.published = posts.into_iter().filter(|post| post.published).map(|post| post.text).collect();
-        week.formats = self.decisions();
-        edits::show(&mut week, self.edits().await?);
+        week.formats = self.decisions().await?;
+        feedback::show(&mut week, self.feedback().await?);
 
         let in_use = photos::in_use(&self.posts, &self.history, self.around, &Vec::from_iter(places));
         let usable = photos::usable(&self.call, &self.website, in_use).await?;
@@ -161,17 +164,20 @@ impl Planner {
         Ok(Gathered { week, offered })
     }
 
-    /// The facts, then the ideas and whatever else the rules would consider, and the holidays from `first` on.
+    /// The facts and the news, then the ideas and whatever else the rules would consider, and the holidays from `first` on.
     async fn sources(&self, candidates: Vec<Candidate>, today: Date, first: Date) -> Result<Vec<Source>, ApiError> {
         let (engine, mut sources) = (&*self.call.engine, Vec::new());
         if let Some(persona) = self.call.persona() {
             let mut facts = engine_assistant::facts::stored(engine, persona).await?;
+            let news = CurrentNews::take(&mut facts, today);
             facts.retain(|fact| fact.text.kind != FactKind::Avoid);
             facts.sort_by_key(|fact| (fact.created_at, fact.id));
             for fact in facts {
                 let stored = engine.time_zone().to_datetime(fact.updated_at).date();
                 sources.push(Source::new(of_fact(fact), stored, (None, None)));
             }
+            let in_time = news.0.into_iter().filter(|item| item.reading.news.holds_on(first));
+            sources.extend(in_time.map(|item| item.reading.source(item.title)));
         }
         // an idea that has a draft is no candidate any more
         for entry in self.history.iter().filter(|entry| entry.is_untouched() && entry.proposal.topic.idea.is_some()) {
@@ -202,34 +208,17 @@ impl Planner {
         Ok(sources)
     }
 
-    /// The owner's edits of the persona's drafts, newest first. Forgetting any lesson drops the earlier ones, which could show it.
-    async fn edits(&self) -> Result<Vec<Edit>, ApiError> {
+    async fn decisions(&self) -> Result<Vec<(Format, usize, usize)>, ApiError> {
         let Some(persona) = self.call.persona() else { return Ok(Vec::new()) };
-        let memory = self.call.engine.document::<PlanMemory>(PlanMemory::id_of(persona)).await?;
-        let forgotten_at = memory.and_then(|memory| memory.text.forgotten.iter().map(|(_, at)| *at).max());
-        let shows_style = |entry: &&Entry| {
-            let proposal = &entry.proposal;
-            // writing a post from a note, or correcting a doubtful one, is no matter of style
-            let was_ready =
-                proposal.problems.is_empty() && !(proposal.model.is_empty() && proposal.topic.needs_writing);
-            let is_remembered = forgotten_at.is_none_or(|at| entry.planned_at > at);
-            was_ready && is_remembered && !entry.post.deleted && entry.is_edited()
-        };
-        let edited = self.history.iter().rev().filter(shows_style);
-        Ok(edited.filter_map(|entry| Edit::new(&entry.proposal.text, &entry.post.draft.base.words())).collect())
-    }
-
-    fn decisions(&self) -> Vec<(Format, usize, usize)> {
+        let given = super::feedback::read(&self.call.engine, persona).await?;
+        let is_unwanted = |entry: &&Entry| entry.is_discarded() && !super::feedback::is_badly_made(&given, entry);
         let count = |format: &Format| {
             let label = format_name(&self.call.engine, *format);
             let entries = || self.history.iter().filter(|entry| entry.post.draft.labels.contains(label));
             let kept = entries().filter(|entry| !entry.post.deleted && !entry.is_untouched()).count();
-            (*format, kept, entries().filter(|entry| entry.is_discarded()).count())
+            (*format, kept, entries().filter(is_unwanted).count())
         };
-        Format::ALL
-            .iter()
-            .map(count)
-            .filter(|(_, kept, discarded)| *discarded > 0 && kept + discarded >= DECISIONS_MIN)
-            .collect()
+        let counts = Format::ALL.iter().map(count);
+        Ok(counts.filter(|(_, kept, discarded)| *discarded > 0 && kept + discarded >= DECISIONS_MIN).collect())
     }
 }

@@ -17,17 +17,17 @@ use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 
 use super::stored::{self, Entry};
-use super::{HISTORY_S, persona_of, sources};
+use super::{HISTORY_S, feedback, persona_of, sources};
 
 /// Only the newest drafts count, because taste changes.
-const DRAFTS_MAX: usize = 150;
+pub(super) const DRAFTS_MAX: usize = 150;
 
-async fn memory(engine: &Engine, persona: PersonaId) -> Result<PlanMemory, ApiError> {
+pub(super) async fn memory(engine: &Engine, persona: PersonaId) -> Result<PlanMemory, ApiError> {
     let stored = engine.document::<PlanMemory>(PlanMemory::id_of(persona)).await?;
     Ok(stored.map_or(PlanMemory { persona: Some(persona), forgotten: Vec::new() }, |stored| stored.text))
 }
 
-fn number(count: usize) -> u32 {
+pub(super) fn number(count: usize) -> u32 {
     u32::try_from(count).unwrap_or(u32::MAX)
 }
 
@@ -40,7 +40,12 @@ pub(super) async fn learned(
 ) -> Result<(Vec<Learned>, PlanLessons), ApiError> {
     let Some(persona) = call.persona() else { return Ok(Default::default()) };
     let memory = memory(&call.engine, persona).await?;
-    let entries = history.iter().rev().filter(|entry| memory.counts("", entry.planned_at)).take(DRAFTS_MAX);
+    let given = feedback::read(&call.engine, persona).await?;
+    // correcting or removing news discards its draft, which says nothing about the user's taste
+    let news = call.engine.texts().questions.news_origin();
+    let is_decision = |entry: &&Entry| !(entry.is_discarded() && entry.proposal.topic.reason == news);
+    let entries = history.iter().rev().filter(is_decision);
+    let entries = entries.filter(|entry| memory.counts("", entry.planned_at)).take(DRAFTS_MAX);
     let entries: Vec<(&Entry, String, bool)> =
         entries.map(|entry| (entry, entry.post.draft.base.words(), entry.is_edited())).collect();
     let edited = entries.iter().filter(|(.., is_edited)| *is_edited);
@@ -57,7 +62,9 @@ pub(super) async fn learned(
         let replaced = entry.planned.proposals.iter().filter(was_offered);
         let replaced = replaced.filter(|earlier| titles.insert(&earlier.topic.source.title));
         for proposal in replaced.chain(entry.is_discarded().then_some(proposal)) {
-            decisions.push(Decision { planned_at, proposal, kept: None });
+            if !feedback::is_badly_made(&given, entry) {
+                decisions.push(Decision { planned_at, proposal, kept: None });
+            }
             counts.discarded += 1;
         }
         if !post.deleted && (entry.planned.kept || *is_edited || post.schedule.is_some()) {

@@ -6,7 +6,7 @@ use jiff::civil::{Date, DateTime, Time};
 use serde_json::{Map, Value};
 
 use super::looks::Remarks;
-use super::{formats, marks, slot};
+use super::{feedback, formats, marks, slot};
 use crate::by_rules::shortened;
 use crate::links::{is_hashtag, split_tail};
 use crate::words::visible;
@@ -92,6 +92,7 @@ impl Plan {
     pub(super) fn remark(&mut self, name: &str, value: Option<&Value>) {
         match name {
             "business" => self.remarks.business = plain(value).split_whitespace().collect::<Vec<_>>().join(" "),
+            "preferences" => self.remarks.preferences = feedback::read_preferences(value),
             "general" => self.remarks.general = numbers(value),
             "backdrops" => self.remarks.backdrops = numbers(value).unwrap_or_default(),
             _ => self.remarks.poor = numbers(value).unwrap_or_default(),
@@ -146,7 +147,7 @@ impl Post {
         texts.map(String::as_str).filter(|text| !text.is_empty())
     }
 
-    pub(super) fn words(&self) -> String {
+    pub(crate) fn words(&self) -> String {
         self.texts().collect::<Vec<_>>().join("\n")
     }
 }
@@ -173,7 +174,7 @@ fn number(value: Option<&Value>) -> Option<u32> {
 }
 
 /// Those of a list, or of a text that stands for one. `None` for mere words, such as the brief's example.
-fn numbers(value: Option<&Value>) -> Option<Vec<u32>> {
+pub(super) fn numbers(value: Option<&Value>) -> Option<Vec<u32>> {
     let text = value?.to_string();
     let digits = text.split(|letter: char| !letter.is_ascii_digit());
     let numbers: Vec<u32> = digits.filter_map(|digits| digits.parse().ok()).take(LISTED_MAX).collect();

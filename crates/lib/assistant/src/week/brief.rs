@@ -2,16 +2,15 @@
 
 use domain::account::Account;
 use domain::assist::Problem;
-use domain::document::plan_memory::Lesson;
-use domain::document::planned_draft::{PictureKind, Topic, TopicKind};
+use domain::document::planned_draft::Topic;
 use domain::text::link;
 use facts::page_state::PageState;
 use jiff::civil::DateTime;
 
-use super::formats::FORMATS;
+use super::form::Form;
 use super::material::length;
-use super::wording::{self, FIELDS, PHOTO_LISTS, PHOTO_RULE};
-use super::{Photo, Source, Week, edits};
+use super::wording::{self, CARD_FIELDS, OTHER_FIELDS, PHOTO_LISTS};
+use super::{Photo, Source, Week, edits, formats};
 use crate::by_rules::shortened;
 use crate::post::versions::Custom;
 use crate::prompt::{fenced, language_name, with_voice};
@@ -19,37 +18,35 @@ use crate::words::visible;
 
 /// Shows that a pasted text is the brief.
 pub(super) const HEADING: &str = "# Brief for a week of social media posts";
-/// Characters of the whole brief, which is reportedly all that some chats take. The material gets what the rest leaves.
-const BUDGET: usize = 30_000;
 /// One long piece is worth reading to its end.
 const PIECE_BUDGET: usize = 54_000;
-/// Characters up to which the voice's examples are added.
-const VOICE_SHARE: usize = BUDGET / 8;
-const EDITS_SHARE: usize = BUDGET / 10;
-/// Of the recent topics, and again of the recent posts.
-const RECENT_SHARE: usize = BUDGET / 20;
-/// Of all photos' descriptions, and again of the texts beside them.
-const CAPTIONS_SHARE: usize = BUDGET / 10;
 const CAPTION_MAX: usize = 160;
+/// Characters of the line above the voice's examples, and of the breaks between them.
+const EXAMPLES_FRAME: usize = 100;
+const RESULTS_LABEL: &str = "Let at most two posts follow these, on new topics";
+
+/// The characters that parts of the brief may take. The material gets what the rest leaves.
+struct Shares {
+    /// Up to this, the voice's examples are added.
+    voice: usize,
+    /// Of all photos' descriptions, and again of the texts beside them.
+    captions: usize,
+    /// Of each list: the recent topics, the recent posts, the discards and the results.
+    list: usize,
+    /// What the owner's taste and history must leave for the material.
+    material_min: usize,
+}
+
+impl Shares {
+    const fn of(form: Form) -> Self {
+        let budget = form.budget();
+        let captions = if matches!(form, Form::Full) { budget / 10 } else { budget / 25 };
+        Self { voice: budget / 8, captions, list: budget / 20, material_min: budget / 5 }
+    }
+}
 
 fn slot(local: DateTime) -> String {
     local.strftime("%Y-%m-%d %H:%M").to_string()
-}
-
-fn wish(lesson: &Lesson) -> String {
-    let kind = |kind: &TopicKind| kind.wire().replace('_', " ");
-    match lesson {
-        Lesson::MoreOf { kind: wanted } => format!("More posts from a source of the kind \"{}\".", kind(wanted)),
-        Lesson::LessOf { kind: unwanted } => format!("Fewer posts from a source of the kind \"{}\".", kind(unwanted)),
-        Lesson::Shorter { characters } | Lesson::Longer { characters } => {
-            format!("About {characters} characters a post.")
-        }
-        Lesson::Emoji { wanted } => if *wanted { "Use emoji." } else { "No emoji." }.to_owned(),
-        Lesson::Hashtags { wanted } => if *wanted { "Use hashtags." } else { "No hashtags." }.to_owned(),
-        Lesson::AvoidWord { word } => format!("Avoid the word \"{word}\"."),
-        Lesson::AvoidPicture { kind: PictureKind::Photo } => "Cards rather than photos.".to_owned(),
-        Lesson::AvoidPicture { kind: PictureKind::Card } => "Photos rather than cards.".to_owned(),
-    }
 }
 
 fn list(lines: impl Iterator<Item = String>) -> String {
@@ -62,6 +59,12 @@ fn first_lines(lines: impl Iterator<Item = String>, mut room: usize) -> impl Ite
         room = room.checked_sub(length(&line) + "- \n".len())?;
         Some(line)
     })
+}
+
+/// The first lines that fit into `room` characters, with their fence. Empty if none does.
+fn fenced_list(label: &str, lines: impl Iterator<Item = String>, room: usize) -> String {
+    let lines = list(first_lines(lines, room.saturating_sub(length(&fenced(label, "")))));
+    if lines.is_empty() { lines } else { fenced(label, &lines) }
 }
 
 fn networks<'a>(accounts: impl Iterator<Item = &'a Account>) -> String {
@@ -80,23 +83,52 @@ impl Week {
     pub fn brief(&self) -> String {
         let language = self.persona.language.map_or_else(|| "the language of the material".to_owned(), language_name);
         let sections = [
-            ("A good post", wording::good_post(&self.without_links())),
+            ("A good post", wording::good_post(&self.without_links(), self.form)),
             ("Rules", self.rules()),
-            ("Formats", FORMATS.to_owned()),
+            ("Formats", formats::guide(self.form)),
             ("Your answer", self.answer_shape()),
             ("Slots", self.slot_list()),
-            ("The business", visible(&with_voice(format!("Today is {}.", self.today), &self.persona, VOICE_SHARE))),
-            ("What the owner prefers", self.wishes()),
-            ("How the owner edits", edits::section(&self.edits, EDITS_SHARE)),
-            ("Posted or planned lately, so don't repeat it", self.recent()),
-            ("Photos", self.photo_list()),
+            ("The business", self.business()),
         ];
         let body: String = sections.iter().map(|(heading, text)| section(heading, text)).collect();
-        let start = format!("{HEADING}\n\n{}{body}\n\n## Material\n\n", wording::task(&language));
+        let start = format!("{HEADING}\n\n{}{body}", wording::task(&language));
+        let before_material = section("Photos", &self.photo_list()) + "\n\n## Material\n\n";
         let end = section("Now write", &wording::task_again(&language)) + "\n";
-        let budget = if self.is_piece { PIECE_BUDGET } else { BUDGET };
-        let material = self.material(budget.saturating_sub(length(&start) + length(&end)));
-        [start, material, end].concat()
+        let budget = if self.is_piece && self.form == Form::Full { PIECE_BUDGET } else { self.form.budget() };
+        let room = budget.saturating_sub(length(&start) + length(&before_material) + length(&end));
+        let history = self.history(room.saturating_sub(Shares::of(self.form).material_min));
+        let material = self.material(room.saturating_sub(length(&history)));
+        [start, history, before_material, material, end].concat()
+    }
+
+    fn business(&self) -> String {
+        let share = Shares::of(self.form).voice;
+        let voice = visible(&with_voice(format!("Today is {}.", self.today), &self.persona, share));
+        match self.form {
+            Form::Full => voice,
+            // a voice that is longer has no examples, so no fence is cut
+            Form::Short => voice.chars().take(share + EXAMPLES_FRAME).collect(),
+        }
+    }
+
+    /// The owner's taste, the results and the recent posts, in at most `room` characters. The last give way first.
+    fn history(&self, room: usize) -> String {
+        let share = Shares::of(self.form).list;
+        let sections: [(&str, &dyn Fn(usize) -> String); 5] = [
+            ("What the owner prefers", &|room| list(first_lines(self.wishes(), room))),
+            ("How the owner edits", &|room| edits::section(&self.feedback.edits, self.form, room)),
+            ("What the owner discarded", &|room| fenced_list("Reasons and drafts", self.discards(), room.min(share))),
+            ("Clear results", &|room| fenced_list(RESULTS_LABEL, self.results(), room.min(share))),
+            ("Posted or planned lately, so don't repeat it", &|room| self.recent(room)),
+        ];
+        let mut history = String::new();
+        for (heading, write) in sections {
+            let left = room.saturating_sub(length(&history) + length(&section(heading, " ")));
+            // a fence can lengthen what it holds
+            let text = Some(write(left)).filter(|text| length(text) <= left);
+            history.push_str(&section(heading, &text.unwrap_or_default()));
+        }
+        history
     }
 
     /// Where readers can't follow a link, and the website's name for them. Empty if all can.
@@ -137,24 +169,28 @@ impl Week {
     }
 
     fn photo_list(&self) -> String {
-        let most = CAPTION_MAX.min(CAPTIONS_SHARE / self.photos.len().max(1));
+        let most = CAPTION_MAX.min(Shares::of(self.form).captions / self.photos.len().max(1));
         let described = |photo: &Photo| {
             let page = self.sources.iter().position(|one| !photo.page.is_empty() && one.topic.url == photo.page);
+            let has_alt = !photo.alt.trim().is_empty();
+            let shows_context = !photo.context.is_empty() && (self.form == Form::Full || !has_alt);
             let details = [
                 page.map(|at| format!("on S{}", at + 1)),
                 photo.page.is_empty().then(|| "the owner's own".to_owned()),
-                Some(format!("description: {}", shortened(&photo.alt, most))).filter(|_| !photo.alt.trim().is_empty()),
-                Some(format!("beside it: {}", shortened(&photo.context, most))).filter(|_| !photo.context.is_empty()),
+                Some(format!("description: {}", shortened(&photo.alt, most))).filter(|_| has_alt),
+                Some(format!("beside it: {}", shortened(&photo.context, most))).filter(|_| shows_context),
             ];
             format!("{}: {}", photo.number, details.into_iter().flatten().collect::<Vec<_>>().join("; "))
         };
-        match self.photos.is_empty() {
-            true => String::new(),
-            false => format!("{}\n{PHOTO_RULE}", fenced("By number", &list(self.photos.iter().map(described)))),
+        if self.photos.is_empty() {
+            return String::new();
         }
+        let photos = fenced("By number", &list(self.photos.iter().map(described)));
+        format!("{photos}\n{}", wording::photo_rule(self.form))
     }
 
-    fn recent(&self) -> String {
+    fn recent(&self, room: usize) -> String {
+        let share = Shares::of(self.form).list;
         let topics = self.used.iter().rev().map(|topic| {
             let title = shortened(&topic.source.title, 80);
             match self.posted.iter().rfind(|(_, posted)| posted == topic) {
@@ -163,15 +199,7 @@ impl Week {
             }
         });
         let posts = self.published.iter().map(|post| shortened(post, 140));
-        let lines = list(first_lines(topics, RECENT_SHARE).chain(first_lines(posts, RECENT_SHARE)));
-        if lines.is_empty() { lines } else { fenced("Topics and posts", &lines) }
-    }
-
-    fn wishes(&self) -> String {
-        let formats = self.formats.iter().map(|(format, kept, discarded)| {
-            format!("Of the `{}` posts, the owner kept {kept} and discarded {discarded}.", format.wire())
-        });
-        list(self.lessons.iter().map(wish).chain(formats))
+        fenced_list("Topics and posts", first_lines(topics, share).chain(first_lines(posts, share)), room)
     }
 
     fn answer_shape(&self) -> String {
@@ -185,8 +213,15 @@ impl Week {
         let hashtags = if uses_hashtags { "\n      \"hashtags\": [\"up to four\"]," } else { "" };
         let photo = (!self.photos.is_empty())
             .then_some("\n      \"photo\": 1234,\n      \"alt\": \"what the photo shows, only if you can see it\",");
-        let photo_lists = if self.photos.is_empty() { "" } else { PHOTO_LISTS };
+        let photo_lists = if self.photos.is_empty() { "" } else { self.form.optional(PHOTO_LISTS) };
         let slide_photo = if self.photos.is_empty() { "" } else { ", \"photo\": 2345" };
+        let shot = self.form.optional("\n      \"shot\": \"…\",");
+        let slides = format!(r#""slides": [{{ "headline": "…", "text": "…"{slide_photo} }}]"#);
+        let slides_and_poll = match self.form {
+            Form::Full => format!(",\n      {slides},\n      \"poll\": [\"…\", \"…\"]"),
+            Form::Short => String::new(),
+        };
+        let other_fields = self.form.optional(OTHER_FIELDS);
         format!(
             r#"Answer with one JSON object in a code block, in this shape. Copy `plan` as it is.
 
@@ -202,17 +237,14 @@ impl Week {
       "title": "a few words that name its topic",
       "source": "S1",
       "support": ["exact words of the source", "more of its words"],
-      "text": "The post, in at most {usual} characters and without hashtags.{networks}",{short}{hashtags}{photo}
-      "shot": "…",
-      "card": {{ "headline": "…", "stress": "…" }},
-      "slides": [{{ "headline": "…", "text": "…"{slide_photo} }}],
-      "poll": ["…", "…"]
+      "text": "The post, in at most {usual} characters and without hashtags.{networks}",{short}{hashtags}{photo}{shot}
+      "card": {{ "headline": "…", "stress": "…" }}{slides_and_poll}
     }}
   ]
 }}
 ```
 
-{FIELDS}"#,
+{CARD_FIELDS}{other_fields}"#,
             code = self.code,
             short = short.unwrap_or_default(),
             photo = photo.unwrap_or_default(),

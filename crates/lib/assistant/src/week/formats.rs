@@ -2,8 +2,10 @@
 
 use domain::document::planned_draft::Format;
 
+use super::form::Form;
+
 /// The writer's guide, which names each [`Format`].
-pub(super) const FORMATS: &str = "\
+const FORMATS: &str = "\
 Have the idea first, and then name its format. None is required.
 - `offer`: one product or service, with a price only if the source has one for exactly that
 - `tip`, `answer`: the material's advice, or its answer to a customer's doubt
@@ -14,6 +16,16 @@ Have the idea first, and then name its format. None is required.
 - `steps`: a carousel, only if each of 3 to 5 `slides` tells something new. `card` is its cover
 - `poll`: only a question that people would enjoy arguing about, never a list of services. `poll` has 2 to 4 choices \
 of up to 25 characters, and `card.headline` repeats the question";
+
+/// The short form only names the formats that need no fields of their own.
+pub(super) fn guide(form: Form) -> String {
+    let is_plain = |format: &&Format| !matches!(format, Format::Steps | Format::Poll);
+    let names: Vec<&str> = Format::ALL.iter().filter(is_plain).map(|format| format.wire()).collect();
+    match form {
+        Form::Full => FORMATS.to_owned(),
+        Form::Short => format!("Have the idea first, and then name its format: {}.", names.join(", ")),
+    }
+}
 
 /// Accepts "Behind the scenes" and "quote" too.
 pub(super) fn named(name: &str) -> Option<Format> {

@@ -9,6 +9,9 @@ mod brief;
 mod check;
 pub mod code;
 pub mod edits;
+pub mod feedback;
+pub mod form;
+pub mod findings;
 mod formats;
 mod json;
 mod layout;
@@ -21,6 +24,7 @@ pub mod pasted;
 pub mod recheck;
 mod repeats;
 mod rows;
+pub mod second_reading;
 mod slot;
 mod statements;
 mod support;
@@ -65,8 +69,9 @@ pub struct Week {
     pub lessons: Vec<Lesson>,
     /// How many drafts of a format the user kept, and how many they discarded.
     pub formats: Vec<(Format, usize, usize)>,
-    /// Set by [`edits::show`].
-    edits: Vec<edits::Edit>,
+    /// Set by [`feedback::show`].
+    feedback: feedback::Feedback,
+    form: form::Form,
 }
 
 impl Week {
@@ -86,7 +91,8 @@ impl Week {
             published: Vec::new(),
             lessons: Vec::new(),
             formats: Vec::new(),
-            edits: Vec::new(),
+            feedback: feedback::Feedback::default(),
+            form: form::Form::Full,
         }
     }
 
@@ -124,11 +130,17 @@ pub struct Source {
     /// The first and the last day for a post about it.
     pub days: (Option<Date>, Option<Date>),
     is_holiday: bool,
+    /// The owner's news, which outranks the other sources.
+    pub(crate) is_news: bool,
 }
 
 impl Source {
     pub const fn new(topic: Topic, stored: Date, days: (Option<Date>, Option<Date>)) -> Self {
-        Self { topic, stored, days, is_holiday: false }
+        Self { topic, stored, days, is_holiday: false, is_news: false }
+    }
+
+    pub(crate) fn news(topic: Topic, written: Date, until: Date) -> Self {
+        Self { is_news: true, ..Self::new(topic, written, (None, Some(until))) }
     }
 
     /// A holiday or a gift day that a post may lead up to.

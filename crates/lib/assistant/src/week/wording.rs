@@ -1,5 +1,7 @@
 //! The brief's fixed words. They count towards its budget, so each sentence has to earn its place.
 
+use super::form::Form;
+
 /// Shows where the brief ends in a pasted conversation. The briefs of earlier releases end with it too.
 pub(super) const LAST_LINE: &str = "Leave out the fields that a post doesn't need.";
 
@@ -23,8 +25,17 @@ pub(super) fn without_links(networks: &str, site: Option<&str>) -> String {
     format!(" Readers on {networks} get no link.{site}")
 }
 
+const EXAMPLE: &str = "\
+From a bicycle shop's \"We offer repairs of all kinds. Punctures are fixed while you wait, £12.\":
+- Dull: \"Looking for reliable repairs? We offer repairs of all kinds, including punctures for £12. Visit us today!\"
+- Good: \"That soft hiss, just when you're already late. Wheel it in: we fix the puncture while you wait, for £12, and \
+you ride on instead of hunting for a bus.\"
+
+";
+
 /// `links` is [`without_links`], or empty.
-pub(super) fn good_post(links: &str) -> String {
+pub(super) fn good_post(links: &str, form: Form) -> String {
+    let example = form.optional(EXAMPLE);
     format!(
         "\
 The facts are fixed, and the angle is yours. Don't reword the website. Build each post on one idea that would make one \
@@ -37,12 +48,7 @@ beats the menu, so list no services, prices or hours.
 - Where there is something to book, buy or visit, how to do it: the material's phone number, email address or \
 place.{links} Other posts stop once their point is made, and at most two ask a closing question.
 
-From a bicycle shop's \"We offer repairs of all kinds. Punctures are fixed while you wait, £12.\":
-- Dull: \"Looking for reliable repairs? We offer repairs of all kinds, including punctures for £12. Visit us today!\"
-- Good: \"That soft hiss, just when you're already late. Wheel it in: we fix the puncture while you wait, for £12, and \
-you ride on instead of hunting for a bus.\"
-
-Sound like the owner talking to a regular, with the material's form of address and its region's words and spelling. \
+{example}Sound like the owner talking to a regular, with the material's form of address and its region's words and spelling. \
 Keep paragraphs short, and use no advertising phrases. Wit is welcome where the subject allows it, but a plain line \
 beats a strained one. Each post stands alone for a stranger. Followers see them all, so vary the shape and length: a \
 two-liner, a plain useful tip, a short story. At most three in seven sell."
@@ -82,20 +88,35 @@ pub(super) const PIECE_RULE: &str = "\
 the other posts: no teasers, no \"part 2\", and no point twice. Of release notes, say what users gain. A transcript may have misheard \
 words: leave out what is doubtful, and don't give a guest's words as the owner's.";
 
-pub(super) const PHOTO_RULE: &str = "\
-- The attached contact sheet shows these photos under their numbers: go by what you see. If you can't see it, go by the descriptions, \
-and take an undescribed photo only for a general post about the business.
+const PHOTO_ADVICE: &str = "\
 - Photos lead: prefer topics that a good photo shows, the owner's own first. Give nearly every post a `photo` that fits, and each \
 slide too where one fits. Use none twice, and no poor one: an `icon` is better than a repeated or unrelated photo.
 - The card's headline goes with the photo and adds to it. A portrait's headline introduces its person. For a picture with its own \
 lettering, write `\"card\": null`.
-- Choose a photo for a named person or a particular product only if its description or the text beside it shows that it is that one. \
-A quotation's photo shows what it praises, never a person.";
+";
 
-pub(super) const FIELDS: &str = "\
+pub(super) fn photo_rule(form: Form) -> String {
+    let advice = match form {
+        Form::Full => PHOTO_ADVICE,
+        Form::Short => {
+            "- Give nearly every post a `photo` that fits. Use none twice, and none that is poor or has lettering.\n"
+        }
+    };
+    format!(
+        "\
+- The attached contact sheet shows these photos under their numbers: go by what you see. If you can't see it, go by the descriptions, \
+and take an undescribed photo only for a general post about the business.
+{advice}- Choose a photo for a named person or a particular product only if its description or the text beside it shows that it is that one. \
+A quotation's photo shows what it praises, never a person."
+    )
+}
+
+pub(super) const CARD_FIELDS: &str = "\
 - `card`: `headline` (up to 60 characters), `stress` (the word or two of it that matter most) and, only if needed, `text` (up to 80, \
 line breaks are kept), `price` (only the amount) for an offer, `date` and `place` for an event, or `items` (a numbered list of up to 5 \
-short lines, so not for hours or prices). A quotation's `headline` is the exact words (up to 140 characters), and `author` who said them.
+short lines, so not for hours or prices). A quotation's `headline` is the exact words (up to 140 characters), and `author` who said them.";
+
+pub(super) const OTHER_FIELDS: &str = "
 - `icon`: in a card or a slide without a photo, the names of three or four Phosphor icons, which are drawn together as one scene: its subject first, then different things that go with it, as in \"bread, grains, oven\". Name everyday objects that look right for this business, not symbols, and lead each post with another.
 - `slides`: each has a `headline` (up to 50 characters) and a `text` (up to 140) that says more than it. Some networks show them as a thread.
 - `shot`: for a post without a photo, the one photo that the owner could take for it with a phone, in a few words.";

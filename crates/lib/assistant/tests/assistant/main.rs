@@ -2,6 +2,7 @@
 
 mod checks;
 mod clean_up;
+mod news;
 mod pieces;
 mod planned;
 mod retries;
@@ -9,6 +10,8 @@ mod voice;
 mod week_answers;
 mod week_brief;
 mod week_checks;
+mod week_findings;
 mod week_pictures;
 mod week_plan;
+mod week_preferences;
 mod week_problems;

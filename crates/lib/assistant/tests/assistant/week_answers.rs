@@ -39,6 +39,7 @@ fn an_answer_reads_the_same_however_it_was_copied() {
         general: Some(vec![1111, 2222]),
         backdrops: vec![],
         poor: vec![3333],
+        preferences: vec![],
     };
     let mut opens = false;
     let mut curl = |letter: char| match letter {

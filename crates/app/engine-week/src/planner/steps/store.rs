@@ -1,8 +1,10 @@
 //! Step 5: saves each draft, unless somebody has touched its place meanwhile.
 
+use assistant::week::findings;
 use contract::ApiError;
 use contract::week_brief::WeekImported;
 use domain::Reject;
+use domain::document::chosen_picture::ChosenPicture;
 use domain::document::planned_draft::Proposal;
 use domain::id::PostId;
 use domain::post::Draft;
@@ -10,6 +12,7 @@ use domain::post::Draft;
 use super::Placed;
 use super::design::DesignedPlan;
 use crate::planner::compose::Composed;
+use crate::planner::findings::Findings;
 use crate::planner::slots::Place;
 use crate::planner::{Planner, name, notes};
 
@@ -28,16 +31,21 @@ pub(in crate::planner) async fn store(
         draft.labels.extend(label.map(str::to_owned));
         let poll_note = notes::unused_poll(engine, post, &draft, &plan.week.accounts);
         let is_doubtful = !proposal.problems.is_empty();
+        let text = ChosenPicture::text_of(&proposal);
         let Some(id) = save(planner, place, draft, proposal, result).await? else {
             result.notes.push(notes::left_out(engine, post));
             continue;
         };
+        // they are about this text alone, so they need no undo
+        let findings = Findings { persona: planner.call.persona(), post: id, proposal: text };
+        findings.add(engine, findings::of(checked).to_vec()).await?;
         result.doubtful.extend(is_doubtful.then_some(id));
         result.notes.extend(note);
         result.notes.extend(poll_note);
         result.notes.extend(notes::other_zone(engine, post, &place.slot));
         result.notes.extend(notes::marks(engine, post, &checked.marks));
     }
+    planner.keep_preferences(&plan.remarks.preferences, result).await?;
     name::suggest(&planner.call, &plan.week, &plan.remarks, result).await
 }
 

@@ -5,6 +5,7 @@ mod carousel;
 
 use std::collections::BTreeMap;
 
+use domain::document::plan_feedback::Preference;
 use domain::document::planned_draft::Topic;
 use domain::id::MediaId;
 use domain::image_cards::Slide;
@@ -18,7 +19,7 @@ use super::{Plan, Post, Week};
 /// Characters of the text below a headline that leave a photo enough room.
 const BESIDE_PHOTO_MAX: usize = 100;
 
-/// What a writer says about the business and its photos, above the posts.
+/// What a writer says about the business, its photos and its owner, above the posts.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Remarks {
     /// The business's name as the writer reads it. May be empty.
@@ -29,6 +30,8 @@ pub struct Remarks {
     pub backdrops: Vec<u32>,
     /// The photos that are blurred, clipped or lettered, by number.
     pub poor: Vec<u32>,
+    /// Unchecked: see [`super::edits::evidence`].
+    pub preferences: Vec<Preference>,
 }
 
 impl Remarks {
