@@ -36,6 +36,7 @@ other-value = In Ihren Fakten steht { $expected } statt { $found }.
 opposite = In Ihren Fakten steht etwas anderes.
 avoided = Die Aussage „{ $claim }“ soll vermieden werden.
 outdated = Beiträge, die Ihren Fakten widersprechen
+unchecked = Spätere Beiträge werden mit Ihren Fakten abgeglichen (noch { $count }) …
 recurring = Wiederkehrend
 too-large = „{ $name }“ ist größer als 20 MB, gepackt oder entpackt. Fügen Sie nur den Teil hinzu, den Sie brauchen.
 too-long = „{ $name }“ hat mehr als 450 KB Text, 500 Seiten, 50.000 Zeilen oder 256 Spalten. Teilen Sie den Inhalt auf.

@@ -45,6 +45,8 @@ opposite = Your facts say otherwise.
 # $claim (String)
 avoided = “{ $claim }” is a claim to avoid.
 outdated = Posts that contradict your facts
+# $count (Digits)
+unchecked = Checking later posts against your facts ({ $count } to go)…
 recurring = Recurring
 # $name (String)
 too-large = “{ $name }” is larger than 20 MB, or unpacks to more than that. Add only the part that you need.

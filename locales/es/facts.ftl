@@ -36,6 +36,7 @@ other-value = Tus datos clave dicen { $expected }, no { $found }.
 opposite = Tus datos clave dicen otra cosa.
 avoided = «{ $claim }» es una afirmación que debes evitar.
 outdated = Publicaciones que contradicen tus datos clave
+unchecked = Comparando las publicaciones posteriores con tus datos clave (pendientes: { $count })…
 recurring = Recurrente
 too-large = «{ $name }» supera los 20 MB, tal cual o descomprimido. Añade solo la parte que necesites.
 too-long = «{ $name }» tiene más de 450 KB de texto, 500 páginas, 50 000 filas o 256 columnas. Divídelo en partes.

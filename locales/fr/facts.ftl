@@ -36,6 +36,7 @@ other-value = Vos faits indiquent { $expected }, et non { $found }.
 opposite = Vos faits disent le contraire.
 avoided = « { $claim } » est une allégation à éviter.
 outdated = Posts qui contredisent vos faits
+unchecked = Comparaison des posts suivants avec vos faits (encore { $count })…
 recurring = Récurrent
 too-large = « { $name } » dépasse 20 Mo, tel quel ou décompressé. N’ajoutez que la partie utile.
 too-long = « { $name } » dépasse 450 ko de texte, 500 pages, 50 000 lignes ou 256 colonnes. Divisez-le en plusieurs parties.

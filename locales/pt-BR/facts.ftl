@@ -36,6 +36,7 @@ other-value = Nos seus fatos consta { $expected }, não { $found }.
 opposite = Seus fatos dizem o contrário.
 avoided = “{ $claim }” é uma afirmação a evitar.
 outdated = Posts que contradizem seus fatos
+unchecked = Comparando os próximos posts com seus fatos (pendentes: { $count })…
 recurring = Recorrente
 too-large = “{ $name }” passa de 20 MB, como está ou descompactado. Adicione só a parte necessária.
 too-long = “{ $name }” passa de 450 KB de texto, 500 páginas, 50.000 linhas ou 256 colunas. Divida em partes menores.

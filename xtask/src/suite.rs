@@ -18,7 +18,7 @@ const WINDOW: &str = "window";
 /// These take longest, so each starts a lane and all others follow.
 const FIRST: [&str; 2] = [WINDOW, "headless"];
 /// Their tests that put a bound on a measured time. They run one by one at the end, when nothing else uses the machine.
-const TIMED: [&str; 9] = [
+const TIMED: [&str; 10] = [
     "assistant::facts::a_check_against_ten_thousand_passages_",
     "assistant::suggestions::a_whole_answer_takes_",
     "assistant::the_first_word_shows_at_once_",
@@ -28,6 +28,7 @@ const TIMED: [&str; 9] = [
     "sync::live::ben_s_words_are_on_",
     "metrics::large::the_overview_takes_",
     "personas::today::a_change_among_30000_",
+    "personas::today::a_start_or_a_changed_fact_",
 ];
 /// The window journeys that the full suite runs once more, outside their usual engine (`tests/window/engines.rs`).
 const AGAIN: [(Engine, &str); 3] = [

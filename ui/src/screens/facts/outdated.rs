@@ -1,9 +1,12 @@
 //! The scheduled and recurring posts that contradict the facts, on Today and below the facts.
 
-use contract::facts::ListOutdatedPosts;
+use std::rc::Rc;
+
+use contract::upcoming_check::{CheckUpcomingPosts, UpcomingCheck};
+use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
-use crate::backend::use_query;
+use crate::backend::{Presence, use_query};
 use crate::components::facts::contradictions;
 use crate::components::{Button, Look, Section, To};
 use crate::frame::context::use_frame;
@@ -12,16 +15,42 @@ use crate::screens::cards::OutdatedCards;
 use crate::screens::today::{Place, use_unshown};
 
 const SHOWN_FIRST: usize = 3;
+/// More than are shown at first, because Today's other sections leave these posts out.
+const LOADED_FIRST: u32 = 100;
+const STEP_MS: u32 = 100;
+
+/// What was found so far. It asks for the next step of the check for as long as posts are left and the screen is shown.
+#[hook]
+fn use_upcoming_check(limit: Option<u32>) -> Rc<UpcomingCheck> {
+    let query = use_query(CheckUpcomingPosts { limit });
+    let presence = use_context::<Presence>().unwrap_or_default();
+    let check = query.data.unwrap_or_default();
+    let continues = check.unchecked > 0 && query.error.is_none();
+    use_effect_with(continues.then_some(query.retry), move |next_step| {
+        let timer = next_step.clone().map(|next_step| {
+            Interval::new(STEP_MS, move || {
+                if presence.is_shown() {
+                    next_step.emit(());
+                }
+            })
+        });
+        move || drop(timer)
+    });
+    check
+}
 
 #[component]
 pub fn OutdatedPosts() -> Html {
     let (texts, clock, _) = use_frame();
-    let all = use_query(ListOutdatedPosts {}).data.unwrap_or_default();
+    let shows_all = use_state_eq(|| false);
+    let check = use_upcoming_check((!*shows_all).then_some(LOADED_FIRST));
+    let all = &check.outdated;
     let unshown = use_unshown(Place::Outdated, all.iter().filter_map(|one| one.post).collect());
     let posts: Vec<_> = all.iter().filter(|one| one.post.is_none_or(|post| unshown.contains(&post))).collect();
-    let shown = use_state_eq(|| SHOWN_FIRST);
-    let show_all = use_callback(shown.setter(), |_: MouseEvent, shown| shown.set(usize::MAX));
-    let rows = posts.iter().take(*shown).map(|one| {
+    let count = posts.len() + check.unlisted;
+    let shown = if *shows_all { posts.len() } else { posts.len().min(SHOWN_FIRST) };
+    let show_all = use_callback(shows_all.setter(), |_: MouseEvent, shows_all| shows_all.set(true));
+    let rows = posts.iter().take(shown).map(|one| {
         let route = one.post.map_or(Route::Calendar, |post| Route::Post { post });
         html! {
             <li class="outdated-post">
@@ -36,13 +65,16 @@ pub fn OutdatedPosts() -> Html {
     });
     html! {
         <>
-            if !posts.is_empty() {
-                <Section title={texts.facts.outdated()} note={posts.len()}>
+            if count > 0 {
+                <Section title={texts.facts.outdated()} note={count}>
                     <ul class="card" id="outdated-posts">{ for rows }</ul>
-                    if posts.len() > *shown {
-                        <Button look={Look::Quiet} onclick={show_all}>{ texts.today.trouble_more(posts.len() - *shown) }</Button>
+                    if count > shown {
+                        <Button look={Look::Quiet} onclick={show_all}>{ texts.today.trouble_more(count - shown) }</Button>
                     }
                 </Section>
+            }
+            if check.unchecked > 0 {
+                <p class="sm muted" id="unchecked-posts">{ texts.facts.unchecked(check.unchecked) }</p>
             }
             <OutdatedCards />
         </>

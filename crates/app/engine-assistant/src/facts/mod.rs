@@ -3,7 +3,9 @@
 pub mod commands;
 mod events;
 pub mod import;
+pub mod news;
 mod outdated;
+mod progress;
 mod recognise;
 pub mod search;
 
@@ -12,6 +14,7 @@ use std::sync::Arc;
 
 use contract::ApiError;
 use contract::facts::{Contradiction, ContradictionKind, FactKind, Passage};
+use domain::assist::Problem;
 use domain::document::fact::Fact;
 use domain::document::{Type, Typed};
 use domain::id::PersonaId;
@@ -20,9 +23,11 @@ use engine_core::blocking::blocking;
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use facts::{ConflictKind, Index, Source};
+use jiff::civil::Date;
 use tokio::sync::Mutex;
 
 use self::events::Events;
+use self::news::CurrentNews;
 
 const CONTRADICTIONS_MAX: usize = 100;
 /// As many claims to avoid as fit in a prompt. The check uses all of them.
@@ -40,8 +45,9 @@ pub(crate) struct State {
 struct Indexed {
     facts: Vec<Typed<Fact>>,
     events: Events,
+    news: CurrentNews,
     index: Index,
-    /// The results for the texts of upcoming posts. Today asks again whenever any post changes.
+    /// The results for the texts that were checked last, because recurring posts repeat theirs.
     checked: Mutex<HashMap<String, Vec<Contradiction>>>,
     /// The same for the slides of cards.
     checked_slides: Mutex<HashMap<String, Vec<Contradiction>>>,
@@ -53,8 +59,13 @@ fn source(fact: &Fact) -> Source<'_> {
 
 impl Indexed {
     fn new(facts: Vec<Typed<Fact>>, events: Events) -> Self {
-        let index = Index::new(&facts.iter().map(|fact| source(&fact.text)).collect::<Vec<_>>());
-        Self { facts, events, index, checked: Mutex::default(), checked_slides: Mutex::default() }
+        let news = CurrentNews::among(&facts);
+        let sources = facts.iter().map(|fact| match news.words_of(fact.id) {
+            Some(text) => Source { text, ..Source::default() },
+            None => source(&fact.text),
+        });
+        let index = Index::new(&sources.collect::<Vec<_>>());
+        Self { facts, events, news, index, checked: Mutex::default(), checked_slides: Mutex::default() }
     }
 
     fn is_empty(&self) -> bool {
@@ -90,6 +101,7 @@ impl Indexed {
         contradictions
             .filter(|one| !self.events.excuses(one))
             .chain(self.events.check(text))
+            .filter(|one| !self.news.excuses(one))
             .filter(|one| seen.insert([&one.statement, &one.found, &one.passage.text].map(String::clone)))
             .collect()
     }
@@ -100,9 +112,14 @@ pub async fn stored(engine: &Engine, persona: PersonaId) -> Result<Vec<Typed<Fac
     Ok(documents.iter().filter_map(|document| document.read()).collect())
 }
 
+fn today(engine: &Engine) -> Date {
+    engine.time_zone().to_datetime(engine.now()).date()
+}
+
 /// Compares the index with the database on each use, so sync, undo and other processes need not announce their changes.
 async fn indexed(engine: &Engine, persona: PersonaId) -> Result<Arc<Indexed>, ApiError> {
-    let facts = stored(engine, persona).await?;
+    let mut facts = stored(engine, persona).await?;
+    news::drop_expired(&mut facts, today(engine));
     let calendars = engine_planning::dates::calendars_of(engine, persona).await?;
     let events = Events { calendars, language: engine.texts().language };
     let mut cache = engine.state::<State>().indexed.lock().await;
@@ -114,14 +131,40 @@ async fn indexed(engine: &Engine, persona: PersonaId) -> Result<Arc<Indexed>, Ap
     Ok(built)
 }
 
+/// For a text that is read today.
 pub async fn fact_conflicts(
     engine: &Engine,
     persona: Option<PersonaId>,
     text: &str,
 ) -> Result<Vec<Contradiction>, ApiError> {
     let Some(persona) = persona else { return Ok(Vec::new()) };
-    let (indexed, text) = (indexed(engine, persona).await?, text.to_owned());
-    blocking(move || indexed.check(&text)).await
+    fact_conflicts_on(engine, persona, text, today(engine)).await
+}
+
+/// For a text that goes out on `day`, which decides what news applies to it.
+pub async fn fact_conflicts_on(
+    engine: &Engine,
+    persona: PersonaId,
+    text: &str,
+    day: Date,
+) -> Result<Vec<Contradiction>, ApiError> {
+    let indexed = indexed(engine, persona).await?;
+    let text = text.to_owned();
+    blocking(move || indexed.news.added_to(indexed.check(&text), &text, day)).await
+}
+
+/// The `problems` of a text, without those about words that the owner's news makes true on `day`.
+pub async fn without_news(
+    engine: &Engine,
+    persona: PersonaId,
+    (text, day): (&str, Date),
+    mut problems: Vec<Problem>,
+) -> Result<Vec<Problem>, ApiError> {
+    if !problems.is_empty() {
+        let indexed = indexed(engine, persona).await?;
+        problems.retain(|problem| !indexed.news.settles(problem, text, day));
+    }
+    Ok(problems)
 }
 
 /// A passage with its parts.
