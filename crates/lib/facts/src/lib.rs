@@ -5,6 +5,7 @@ mod avoid;
 mod check;
 mod claims;
 mod clauses;
+pub mod closures;
 mod hours;
 mod index;
 mod item;

@@ -1,50 +1,166 @@
 //! What is wrong with a planned draft as it is now, with one warning for each mistake.
 
+use std::borrow::Cow;
+
 use assistant::week::recheck::{distinct, overlap, shows, stands, words_of};
+use contract::ApiError;
 use contract::assistant::Problem;
-use contract::facts::Contradiction;
+use contract::facts::{Contradiction, ContradictionKind};
+use contract::plan_warnings::{Cause, PlanWarning, Why};
 use domain::assist::Warning;
+use domain::document::draft_checks::Finding;
 use domain::shown::{self, FileTexts};
+use engine_assistant::facts::{fact_conflicts_on, without_news};
+use engine_core::engine::Engine;
 
 use super::stored::Entry;
 
-/// Nobody reads more. The others appear as these are corrected.
+/// Nobody reads more. The others appear as these are settled.
 const PROBLEMS_MAX: usize = 6;
 
 pub(super) struct Doubts {
-    pub problems: Vec<Problem>,
-    pub warnings: Vec<Warning>,
-    pub contradictions: Vec<Contradiction>,
+    /// The confirmed ones too. None has its fix yet.
+    pub warnings: Vec<PlanWarning>,
+    /// The proposal's warnings, which hold nothing back.
+    pub hints: Vec<Warning>,
+    pub unsourced: Vec<String>,
 }
 
 impl Doubts {
-    /// `found` is where the draft contradicts the facts. Such a warning shows the right words, so it replaces a problem.
-    pub(super) fn of(entry: &Entry, files: &FileTexts, found: Vec<Contradiction>) -> Self {
-        let mut problems = entry.proposal.problems.clone();
-        let mut warnings = entry.proposal.warnings.clone();
-        if entry.is_edited() {
-            let draft = &entry.post.draft;
-            let texts = Vec::from_iter(shown::texts(draft, files));
-            let has_same_text = draft.base.words() == entry.proposal.text;
-            problems.retain(|problem| stands(problem, &texts, has_same_text));
-            warnings.retain(|warning| texts.iter().any(|text| shows(text, &warning.text)));
-        }
-        let contradictions = once_each(found);
-        let is_contradiction = |words: &str| contradictions.iter().any(|one| overlap(&one.found, words));
-        problems.retain(|problem| !words_of(problem).is_some_and(is_contradiction));
-        let mut problems = distinct(problems);
-        problems.truncate(PROBLEMS_MAX);
-        Self { problems, warnings, contradictions }
+    #[boxed::boxed]
+    pub(super) async fn of(engine: &Engine, entry: &Entry, files: &FileTexts) -> Result<Self, ApiError> {
+        let statements = shown::statements(&entry.post.draft, files);
+        let day = entry.time.local.date();
+        let found = fact_conflicts_on(engine, entry.persona, &statements, day).await?;
+        let problems = without_news(engine, entry.persona, (&statements, day), entry.proposal.problems.clone()).await?;
+        let draft = Current { entry, texts: Vec::from_iter(shown::texts(&entry.post.draft, files)) };
+
+        // a contradiction shows the right words, so it replaces a problem
+        let mut warnings = draft.contradictions(found);
+        warnings.extend(draft.problems(problems, &warnings));
+        draft.add_readings(&mut warnings);
+        let mut hints = entry.proposal.warnings.clone();
+        hints.retain(|hint| !entry.is_edited() || draft.shows(&hint.text));
+        Ok(Self { unsourced: draft.unsourced(), warnings, hints })
+    }
+
+    fn open(&self) -> impl Iterator<Item = &PlanWarning> {
+        self.warnings.iter().filter(|warning| !warning.confirmed)
+    }
+
+    /// As `list_planned_drafts` has them.
+    pub(super) fn problems(&self) -> Vec<Problem> {
+        let problem = |warning: &PlanWarning| match &warning.why {
+            Why::Check { problem, .. } => Some(problem.clone()),
+            Why::Meaning { .. } => Some(Problem::Invented { text: warning.words.clone()? }),
+            Why::Contradiction { .. } => None,
+        };
+        self.open().filter_map(problem).collect()
+    }
+
+    pub(super) fn contradictions(&self) -> Vec<Contradiction> {
+        self.open().filter_map(|warning| contradiction_of(warning).cloned()).collect()
     }
 }
 
-/// The text, each network's version and the card may all have the same wrong price.
-fn once_each(found: Vec<Contradiction>) -> Vec<Contradiction> {
-    let mut listed: Vec<Contradiction> = Vec::new();
-    for one in found {
-        if !listed.iter().any(|earlier| earlier.passage == one.passage && overlap(&earlier.found, &one.found)) {
-            listed.push(one);
+pub(super) const fn contradiction_of(warning: &PlanWarning) -> Option<&Contradiction> {
+    if let Why::Contradiction { contradiction } = &warning.why { Some(contradiction) } else { None }
+}
+
+/// A draft with all the texts that it shows now.
+struct Current<'a> {
+    entry: &'a Entry,
+    texts: Vec<Cow<'a, str>>,
+}
+
+impl Current<'_> {
+    fn shows(&self, words: &str) -> bool {
+        self.texts.iter().any(|text| shows(text, words))
+    }
+
+    /// Words that contradict a fact must have been confirmed `against` that very fact.
+    fn is_confirmed(&self, words: &str, against: Option<&String>) -> bool {
+        self.entry.findings().any(|finding| {
+            matches!(finding, Finding::Confirmed { words: confirmed, against: known }
+                if shows(confirmed, words) && (against.is_none() || against == known.as_ref()))
+        })
+    }
+
+    /// The text, each network's version and the card may all have the same wrong price.
+    fn contradictions(&self, found: Vec<Contradiction>) -> Vec<PlanWarning> {
+        let mut listed: Vec<PlanWarning> = Vec::new();
+        for contradiction in found {
+            let is_same = |earlier: &Contradiction| {
+                earlier.passage == contradiction.passage && overlap(&earlier.found, &contradiction.found)
+            };
+            if listed.iter().filter_map(contradiction_of).any(is_same) {
+                continue;
+            }
+            // a claim to avoid may well be true
+            let words = (contradiction.kind != ContradictionKind::Avoid).then(|| contradiction.found.clone());
+            let confirmed = words.as_ref().is_some_and(|words| self.is_confirmed(words, Some(&contradiction.expected)));
+            listed.push(PlanWarning { why: Why::Contradiction { contradiction }, words, fix: None, confirmed });
+        }
+        listed
+    }
+
+    fn cause(&self, problem: &Problem) -> Option<Cause> {
+        self.entry.findings().find_map(|finding| match finding {
+            Finding::Cause { words, cause } if words_of(problem) == Some(words) => Some(*cause),
+            _ => None,
+        })
+    }
+
+    fn stands(&self, problem: &Problem) -> bool {
+        let has_same_text = self.entry.post.draft.base.words() == self.entry.proposal.text;
+        // the post need not have the date that is over, or the quotation that wasn't found
+        let is_about_post = |words: &str| {
+            matches!(self.cause(problem), Some(Cause::PastEvent | Cause::QuotationNotFound)) && !self.shows(words)
+        };
+        stands(problem, &self.texts, has_same_text) || (has_same_text && words_of(problem).is_some_and(is_about_post))
+    }
+
+    fn problems(&self, mut problems: Vec<Problem>, contradictions: &[PlanWarning]) -> Vec<PlanWarning> {
+        let is_contradiction =
+            |words: &str| contradictions.iter().filter_map(contradiction_of).any(|one| overlap(&one.found, words));
+        let is_edited = self.entry.is_edited();
+        problems.retain(|problem| !is_edited || self.stands(problem));
+        problems.retain(|problem| !words_of(problem).is_some_and(is_contradiction));
+        let claim = |problem: &Problem| {
+            words_of(problem).filter(|_| !matches!(problem, Problem::Banned { .. })).map(str::to_owned)
+        };
+        let is_confirmed = |problem: &Problem| claim(problem).is_some_and(|words| self.is_confirmed(&words, None));
+        let (confirmed, open): (Vec<_>, Vec<_>) = problems.into_iter().partition(is_confirmed);
+        let warning = |problem: Problem| PlanWarning {
+            words: claim(&problem),
+            fix: None,
+            confirmed: is_confirmed(&problem),
+            why: Why::Check { cause: self.cause(&problem), problem },
+        };
+        distinct(open).into_iter().take(PROBLEMS_MAX).chain(distinct(confirmed)).map(warning).collect()
+    }
+
+    /// Adds what a second reading found. Sentences with the same reason are one mistake.
+    fn add_readings(&self, warnings: &mut Vec<PlanWarning>) {
+        for finding in self.entry.findings() {
+            let Finding::Meaning { words, reason } = finding else { continue };
+            let why = Why::Meaning { reason: reason.clone() };
+            let covers = |earlier: &PlanWarning| {
+                let is_inside = earlier.words.as_ref().is_some_and(|earlier| overlap(earlier, words));
+                (earlier.why == why && !reason.is_empty()) || (is_inside && !earlier.confirmed)
+            };
+            if self.shows(words) && !warnings.iter().any(covers) {
+                let confirmed = self.is_confirmed(words, None);
+                warnings.push(PlanWarning { why, words: Some(words.clone()), fix: None, confirmed });
+            }
         }
     }
-    listed
+
+    fn unsourced(&self) -> Vec<String> {
+        let unsourced = self.entry.findings().filter_map(|finding| match finding {
+            Finding::Unsourced { words } => Some(words),
+            _ => None,
+        });
+        unsourced.filter(|words| self.shows(words) && !self.is_confirmed(words, None)).cloned().collect()
+    }
 }

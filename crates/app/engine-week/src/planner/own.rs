@@ -1,4 +1,4 @@
-//! Drafts in the owner's own words: an answer, a line about photos, or a passage of a long piece. They need no model.
+//! Drafts in the owner's own words: news, an answer, a line about photos, or a passage of a long piece. They need no model.
 
 use assistant::by_rules::{card, shortened};
 use assistant::week::looks::Picture;
@@ -14,11 +14,11 @@ use domain::post::{Card, Draft, Image};
 use engine_assistant::ai::writer::{Writer, Written};
 use engine_core::dispatch::Call;
 use engine_core::errors::storage;
-use jiff::ToSpan as _;
 use jiff::civil::Date;
+use jiff::{Timestamp, ToSpan as _};
 
 use super::runs::Run;
-use super::slots::{self, Place};
+use super::slots::{self, Place, Slot};
 use super::{Planner, format_name, stored};
 
 /// What every network with several pictures takes.
@@ -52,6 +52,8 @@ pub struct OwnWords {
     pub format: Option<Format>,
     /// It goes out on this day or shortly before it. By default, it gets the next free slot.
     pub day: Option<Date>,
+    /// It goes out as soon as it can, and by this day even if no slot is free. The same words may have had a draft before.
+    pub urgent_until: Option<Date>,
     /// The model that suggested the text, if one did.
     pub model: String,
 }
@@ -80,18 +82,11 @@ pub async fn draft_own_words(call: &Call, persona: PersonaId, all: Vec<OwnWords>
     let (week, writer) = (planner.bare_week(today).await?, planner.writer().await?);
     let (mut taken, mut result) = (Vec::from_iter(free.iter().map(|slot| slot.at)), OwnDrafts::default());
     for own in all {
-        if let Some(post) = planner.draft_with(&own).await? {
+        if let Some(post) = planner.draft_with(&own).await?.filter(|_| own.urgent_until.is_none()) {
             result.posts.push(post);
             continue;
         }
-        let day = own.day.filter(|day| *day >= today);
-        let at = match day {
-            Some(day) => {
-                free.iter().rposition(|slot| (day.saturating_sub(EARLY_DAYS.days())..=day).contains(&slot.day()))
-            }
-            None => (!free.is_empty()).then_some(0),
-        };
-        let slot = at.map(|at| free.remove(at)).or_else(|| planner.extra_slot(day.unwrap_or(today), &taken));
+        let slot = planner.slot_for(&own, &mut free, &taken);
         let place = Place { slot: slot.ok_or(Reject::NotFound)?, entry: None };
         taken.push(place.slot.at);
         let fitting = if own.photos.is_empty() { planner.take_photo(&own.topic()) } else { None };
@@ -170,6 +165,21 @@ impl OwnWords {
 }
 
 impl Planner {
+    /// Takes one of the `free` slots, or else finds a time that isn't `taken`.
+    fn slot_for(&self, own: &OwnWords, free: &mut Vec<Slot>, taken: &[Timestamp]) -> Option<Slot> {
+        let today = self.first_day();
+        let day = own.day.filter(|day| *day >= today);
+        let is_in_time = |slot: &Slot| own.urgent_until.is_none_or(|last| slot.day() <= last);
+        let at = match day {
+            Some(day) => {
+                free.iter().rposition(|slot| (day.saturating_sub(EARLY_DAYS.days())..=day).contains(&slot.day()))
+            }
+            None => free.iter().position(is_in_time),
+        };
+        let slot = at.map(|at| free.remove(at)).or_else(|| self.extra_slot(day.unwrap_or(today), taken));
+        slot.filter(is_in_time).or_else(|| self.soonest_slot(taken))
+    }
+
     /// A short text stands whole below its title, and a longer one with its first sentence. An answer is larger than its lead-in.
     fn own_card(&self, topic: &Topic, writer: &Writer) -> Fields {
         let (headline, mut below) = (writer.plain(topic).headline, topic.clone());

@@ -30,6 +30,8 @@ const SLOTS_MAX: usize = 28;
 const USUAL_TIME: Time = time(10, 0, 0, 0);
 /// For a post that no slot is left for.
 const EXTRA_TIMES: [Time; 3] = [time(12, 0, 0, 0), time(15, 0, 0, 0), time(18, 0, 0, 0)];
+/// From midnight, so many hours are tried for a post that can't wait.
+const URGENT_HOURS_MAX: usize = 72;
 /// How far ahead free slots are looked for.
 const WEEKS_MAX: i64 = 26;
 
@@ -136,11 +138,21 @@ impl Planner {
     /// A time outside the queues, on `day` or as soon as possible after it.
     pub(super) fn extra_slot(&self, day: Date, taken: &[Timestamp]) -> Option<Slot> {
         let zone = self.zone_name();
-        let has_post = |at| self.posts.iter().any(|post| post.schedule.as_ref().is_some_and(|time| time.at == at));
         let slots = day.series(1.day()).take(366).flat_map(|day| EXTRA_TIMES.map(|time| Slot::on(day, time, &zone)));
-        slots.flatten().find(|Slot { at, .. }| {
-            *at >= self.around && !taken.contains(at) && !self.has_draft_at(*at) && !has_post(*at)
-        })
+        slots.flatten().find(|slot| self.is_vacant(slot.at, taken))
+    }
+
+    /// The next full hour that has no post, for what can't wait.
+    pub(super) fn soonest_slot(&self, taken: &[Timestamp]) -> Option<Slot> {
+        let zone = self.zone_name();
+        let today = self.around.in_tz(&zone).ok()?.date();
+        let hours = today.at(0, 0, 0, 0).series(1.hour()).take(URGENT_HOURS_MAX);
+        hours.filter_map(|hour| Slot::on(hour.date(), hour.time(), &zone)).find(|slot| self.is_vacant(slot.at, taken))
+    }
+
+    fn is_vacant(&self, at: Timestamp, taken: &[Timestamp]) -> bool {
+        let has_post = self.posts.iter().any(|post| post.schedule.as_ref().is_some_and(|time| time.at == at));
+        at >= self.around && !taken.contains(&at) && !self.has_draft_at(at) && !has_post
     }
 
     /// The free slots, and those of the drafts that `may_go`, in order.

@@ -17,6 +17,7 @@ use domain::document::{Type, Typed};
 use domain::job::plus;
 use domain::post::{Card, Draft};
 use engine_assistant::ai::topics;
+use engine_assistant::facts::news::CurrentNews;
 use engine_core::blocking::blocking;
 use engine_core::dispatch::Call;
 use engine_core::errors::storage;
@@ -72,6 +73,18 @@ pub(super) fn to_write(kind: TopicKind, Source { title, text, link }: Source, re
     let (title, text) = (shortened(&title, Draft::TITLE_MAX), text.chars().take(Topic::TEXT_MAX).collect());
     let source = Source { title, text, link: link.clone() };
     Topic { kind, source, url: link, reason: reason.into(), needs_writing: true, ..Topic::default() }
+}
+
+/// A topic that news contradicts on `day` waits until the news is over.
+fn postpone_contradicted(topics: &mut [Candidate], news: &CurrentNews, day: Date) {
+    for reading in news.0.iter().map(|item| &item.reading) {
+        for Candidate { topic, first, .. } in &mut *topics {
+            let text = format!("{}\n{}", topic.source.title, topic.source.text);
+            if !reading.conflicts(&text, day).is_empty() {
+                *first = (*first).max(reading.news.until.tomorrow().ok());
+            }
+        }
+    }
 }
 
 impl Planner {
@@ -143,6 +156,8 @@ impl Planner {
         let events = super::events::take_topics(engine, persona, &mut stored, &language, day).await?;
         stored.retain(|fact| fact.text.kind != FactKind::Avoid);
         let find = move || {
+            // news has a draft of its own
+            let news = CurrentNews::take(&mut stored, today);
             let standing = Standing::of(stored.iter().map(|fact| fact.text.text.as_str()), &language, today);
             stored.retain(|fact| language_of(&fact.text.text).is_none_or(|found| found == language));
             let texts = stored.iter().map(|Typed { id, text: fact, updated_at, .. }| {
@@ -154,10 +169,12 @@ impl Planner {
                     text: &fact.text,
                 }
             });
-            (topics_of_facts(&name, &texts.collect::<Vec<_>>(), &language, day), standing)
+            let mut topics = topics_of_facts(&name, &texts.collect::<Vec<_>>(), &language, day);
+            topics.extend(events);
+            postpone_contradicted(&mut topics, &news, day);
+            (topics, standing)
         };
-        let (topics, standing) = blocking(find).await?;
-        Ok((topics.into_iter().chain(events).collect(), standing))
+        blocking(find).await
     }
 
     /// An old post that did well is told anew. A recent one leads to the fact that it was about.

@@ -17,6 +17,7 @@ use contract::questions::{Question, QuestionKind};
 use contract::{ApiError, Code};
 use domain::document::asked_question::AskedQuestion;
 use domain::document::audience::Audience;
+use domain::document::news::News;
 use domain::document::{Body as _, Type};
 use domain::id::PersonaId;
 use engine_assistant::facts::FactPassage;
@@ -97,7 +98,7 @@ impl Interview {
 
         let conversations = sources::conversations(call, persona).await?;
         let mut facts = engine_assistant::facts::stored(engine, persona).await?;
-        facts.retain(|fact| !answers.contains(&fact.id));
+        facts.retain(|fact| !answers.contains(&fact.id) && News::of(&fact.text.text).is_none());
         let finding = blocking(move || {
             let products = sources::products(&passages, &facts, &answers);
             (sources::from_inbox(bank, &conversations, &products), sources::about_products(bank, &products))

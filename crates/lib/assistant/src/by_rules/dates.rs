@@ -105,7 +105,7 @@ fn year_of(values: &[Fact], of: &Fact) -> Option<i16> {
     values.iter().filter(|fact| (of.span.start..=of.span.end + NEAR).contains(&fact.span.start)).find_map(year)
 }
 
-fn resolve(values: &[Fact], fact: &Fact, month: u32, day: u32, stored: Date) -> Option<Date> {
+pub(super) fn resolve(values: &[Fact], fact: &Fact, month: u32, day: u32, stored: Date) -> Option<Date> {
     let (month, day) = (i8::try_from(month).ok()?, i8::try_from(day).ok()?);
     if let Some(year) = year_of(values, fact) {
         return Date::new(year, month, day).ok();

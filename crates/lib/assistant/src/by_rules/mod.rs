@@ -6,6 +6,7 @@
 mod choose;
 mod dates;
 mod lessons;
+pub mod news;
 mod passages;
 mod phrases;
 mod pictures;

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use assistant::by_rules::news::with_news_quoted;
 use assistant::week::looks::Remarks;
 use assistant::week::pasted::polishes;
 use assistant::week::{Checked, Checker, Post, Week};
@@ -59,6 +60,12 @@ impl CheckedPlan {
         }
         let earlier: Vec<&str> = self.placed.iter().map(|one| one.post.text.as_str()).collect();
         let mut checked = checker.check(&post, place.slot.day(), &earlier);
+        // the owner's news is true even if the writer forgot to quote it
+        let quoting = with_news_quoted(&self.week, &post).filter(|_| !checked.problems.is_empty());
+        let rechecked = quoting.map(|quoting| checker.check(&quoting, place.slot.day(), &earlier));
+        if let Some(better) = rechecked.filter(|again| again.problems.len() < checked.problems.len()) {
+            checked = better;
+        }
         match own {
             Some(own) => checked.topic = Topic { source: checked.topic.source, ..own },
             None => self.check_repeat(&place, &post, &mut checked),

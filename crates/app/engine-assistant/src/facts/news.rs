@@ -1,0 +1,116 @@
+//! The owner's news outranks the other facts until its last day, and isn't used after that.
+
+use assistant::by_rules::news::{Conflict, Reading};
+use assistant::week::recheck::shows;
+use contract::facts::{Contradiction, ContradictionKind, Passage};
+use domain::assist::Problem;
+use domain::document::Typed;
+use domain::document::fact::Fact;
+use domain::document::news::News;
+use domain::id::DocumentId;
+use jiff::civil::Date;
+
+/// One piece of news, with its fact's id and title.
+#[derive(Debug)]
+pub struct Item {
+    pub id: DocumentId,
+    pub title: String,
+    pub reading: Reading,
+}
+
+/// A persona's news that still holds, oldest first.
+#[derive(Debug, Default)]
+pub struct CurrentNews(pub Vec<Item>);
+
+/// Drops the news that is over by `today`.
+pub(super) fn drop_expired(facts: &mut Vec<Typed<Fact>>, today: Date) {
+    facts.retain(|fact| News::of(&fact.text.text).is_none_or(|news| news.holds_on(today)));
+}
+
+impl CurrentNews {
+    /// Takes all news out of `facts`, and keeps what holds `today`.
+    pub fn take(facts: &mut Vec<Typed<Fact>>, today: Date) -> Self {
+        drop_expired(facts, today);
+        let news = Self::among(facts);
+        facts.retain(|fact| !news.has(fact.id));
+        news
+    }
+
+    pub(super) fn among(facts: &[Typed<Fact>]) -> Self {
+        let mut marked: Vec<_> = facts.iter().filter_map(|fact| Some((fact, News::of(&fact.text.text)?))).collect();
+        marked.sort_by_key(|(fact, news)| (news.written, fact.created_at, fact.id));
+        let item = |(fact, news): (&Typed<Fact>, News)| Item {
+            id: fact.id,
+            title: fact.text.title.clone(),
+            reading: Reading::new(news),
+        };
+        Self(marked.into_iter().map(item).collect())
+    }
+
+    fn has(&self, fact: DocumentId) -> bool {
+        self.0.iter().any(|item| item.id == fact)
+    }
+
+    /// A fact's text without the mark, whose dates are no statement.
+    pub(super) fn words_of(&self, fact: DocumentId) -> Option<&str> {
+        self.0.iter().find(|item| item.id == fact).map(|item| item.reading.news.text.as_str())
+    }
+
+    /// Whether a problem is about words that news makes true, wherever a text that is read on `day` has them.
+    pub(super) fn settles(&self, problem: &Problem, text: &str, day: Date) -> bool {
+        let (Problem::Invented { text: words } | Problem::Changed { to: words, .. }) = problem else { return false };
+        let sentences = meaning::sentences(text).into_iter().filter_map(|sentence| text.get(sentence));
+        let statements: Vec<&str> = sentences.filter(|sentence| shows(sentence, words)).collect();
+        let is_backed = |statement: &&str| {
+            self.0.iter().any(|item| item.reading.news.holds_on(day) && item.reading.backs(statement, words))
+        };
+        !statements.is_empty() && statements.iter().all(is_backed)
+    }
+
+    /// Whether news outranks what was found. What news itself contradicts depends on the day, see [`Self::added_to`].
+    pub(super) fn excuses(&self, found: &Contradiction) -> bool {
+        let backs = |item: &Item| item.reading.backs(&found.statement, &found.found);
+        let is_outranked = found.kind != ContradictionKind::Avoid && self.0.iter().any(backs);
+        is_outranked || self.has(found.passage.fact)
+    }
+
+    /// What was `found` in a text that is read on `day`, and where news contradicts it. The news has the right value.
+    pub(super) fn added_to(&self, mut found: Vec<Contradiction>, text: &str, day: Date) -> Vec<Contradiction> {
+        let mut all = self.check(text, day);
+        let is_same_place = |one: &Contradiction| all.iter().any(|own| (own.start, own.end) == (one.start, one.end));
+        found.retain(|one| one.kind == ContradictionKind::Avoid || !is_same_place(one));
+        all.append(&mut found);
+        all
+    }
+
+    /// Later news outranks earlier news.
+    fn check(&self, text: &str, day: Date) -> Vec<Contradiction> {
+        let mut all: Vec<Contradiction> = Vec::new();
+        for item in &self.0 {
+            all.retain(|earlier| !item.reading.backs(&earlier.statement, &earlier.found));
+            let conflicts = item.reading.conflicts(text, day).into_iter();
+            for found in conflicts.filter_map(|conflict| item.contradiction(text, conflict)) {
+                // the variants of a post repeat its sentences
+                if !all.iter().any(|earlier| earlier.statement == found.statement && earlier.found == found.found) {
+                    all.push(found);
+                }
+            }
+        }
+        all
+    }
+}
+
+impl Item {
+    fn contradiction(&self, text: &str, conflict: Conflict) -> Option<Contradiction> {
+        let said = &self.reading.news.text;
+        Some(Contradiction {
+            kind: if conflict.expected.is_some() { ContradictionKind::Value } else { ContradictionKind::Opposite },
+            statement: text.get(conflict.sentence)?.trim().to_owned(),
+            start: conflict.span.start,
+            end: conflict.span.end,
+            found: text.get(conflict.span)?.trim().to_owned(),
+            expected: conflict.expected.unwrap_or_else(|| said.clone()),
+            passage: Passage { fact: self.id, title: self.title.clone(), text: said.clone() },
+        })
+    }
+}

@@ -1,0 +1,159 @@
+//! The owner's news: a dated fact with a draft, which outranks the other facts until it expires.
+
+use jiff::civil::Date;
+use jiff::{SignedDuration, ToSpan as _};
+use serde_json::{Value, json};
+use testkit::TeamServer;
+
+use super::Scene;
+use super::questions::midweek;
+use super::week_plan::{drafts, edit, list, schedule, set_up};
+use crate::ada::{Program, ask};
+use crate::teams::bakery;
+
+const DEAL: &str = "Our seeded rye costs £4.50.";
+const CLOSURE: &str = "We're closed on Saturday.";
+
+fn add(program: &impl Program, text: &str) -> Value {
+    ask(program, "save_news", json!({ "text": text }))
+}
+
+fn listed(program: &impl Program) -> Vec<Value> {
+    list(&ask(program, "list_news", json!({}))).to_vec()
+}
+
+fn texts(all: &[Value]) -> Vec<&str> {
+    all.iter().map(|one| one["text"].as_str().unwrap()).collect()
+}
+
+fn undo(scene: &Scene, done: &Value) {
+    for step in list(&done["undo"]) {
+        scene.ask("undo", json!({ "undo": step }));
+    }
+}
+
+fn day_after(saved: &Value, days: i32) -> Date {
+    saved["news"]["written"].as_str().unwrap().parse::<Date>().unwrap() + days.days()
+}
+
+#[test]
+fn news_gets_one_draft_and_can_be_corrected_removed_and_undone() {
+    let scene = midweek();
+    set_up(&scene.laptop, &["x"]);
+    for bad in [json!({ "text": " " }), json!({}), json!({ "text": DEAL, "until": "2001-01-01" })] {
+        assert!(scene.laptop.call("save_news", bad).is_err());
+    }
+    let saved = add(&scene.laptop, CLOSURE);
+    let id = &saved["news"]["id"];
+    let saturday = day_after(&saved, 3);
+    assert_eq!(json!([saved["news"]["until"], saved["news"]["closed"]]), json!([saturday, [saturday]]));
+    assert_eq!(add(&scene.laptop, CLOSURE)["post"], saved["post"], "a repeated request adds nothing");
+    assert_eq!(texts(&drafts(&scene.laptop)), [CLOSURE]);
+
+    let corrected = scene.ask("save_news", json!({ "news": id, "text": "We're closed on Sunday." }));
+    assert_eq!(corrected["news"]["until"], json!(day_after(&saved, 4)));
+    assert_eq!(texts(&drafts(&scene.laptop)), ["We're closed on Sunday."]);
+    undo(&scene, &corrected);
+    assert_eq!(listed(&scene.laptop), [saved["news"].clone()]);
+    assert_eq!(texts(&drafts(&scene.laptop)), [CLOSURE]);
+
+    scene.ask("save_news", json!({ "news": id, "until": day_after(&saved, 20) }));
+    let reworded = scene.ask("save_news", json!({ "news": id, "text": DEAL }));
+    assert_eq!(reworded["news"]["until"], json!(day_after(&saved, 20)), "a chosen day stays");
+
+    let deleted = scene.ask("delete_news", json!({ "news": id }));
+    assert!(listed(&scene.laptop).is_empty() && drafts(&scene.laptop).is_empty());
+    assert_eq!(scene.ask("list_plan_lessons", json!({}))["discarded"], 0);
+    undo(&scene, &deleted);
+    edit(&scene.laptop, &drafts(&scene.laptop)[0], "Rye for less!");
+    assert_eq!(scene.ask("delete_news", json!({ "news": id }))["remaining"], reworded["post"]);
+    assert_eq!(texts(&drafts(&scene.laptop)), ["Rye for less!"]);
+}
+
+#[test]
+fn news_outranks_the_other_facts_until_it_expires() {
+    let scene = midweek();
+    let persona = set_up(&scene.laptop, &["x"]);
+    let old_price = "Our seeded rye costs £5.20.";
+    let is_true = |text: &str| scene.ask("check_facts", json!({ "persona": persona, "text": text }))["ok"] == true;
+    let brief = || scene.ask("get_week_brief", json!({}))["text"].as_str().unwrap().to_owned();
+    assert_eq!([is_true(old_price), is_true(DEAL)], [true, false]);
+
+    let saved = add(&scene.laptop, DEAL);
+    assert_eq!(saved["news"]["until"], json!(day_after(&saved, 6)));
+    assert_eq!([is_true(old_price), is_true(DEAL)], [false, true]);
+    let text = brief();
+    assert!(text.find("(the owner's news").unwrap() < text.find("Cardamom bun").unwrap(), "{text}");
+    assert_eq!(list(&schedule(&scene.laptop, &drafts(&scene.laptop))["scheduled"]).len(), 1);
+
+    scene.clock.set_by(SignedDuration::from_hours(7 * 24));
+    assert!(listed(&scene.laptop).is_empty());
+    assert_eq!([is_true(old_price), is_true(DEAL)], [true, false]);
+    assert!(!brief().contains("(the owner's news"));
+}
+
+#[test]
+fn planned_and_scheduled_posts_that_news_contradicts_are_flagged() {
+    let scene = midweek();
+    set_up(&scene.laptop, &["x"]);
+    scene.ask("draft_week", json!({}));
+    let week = drafts(&scene.laptop);
+    // the slots are on Monday, Wednesday and Friday, so Saturday is ahead of Friday's post and a week off for Monday's
+    let on = |weekday| {
+        let day = |draft: &Value| draft["when"]["local"].as_str().unwrap().parse::<Date>().unwrap();
+        week.iter().find(|draft| day(draft).weekday() == weekday).unwrap()
+    };
+    let friday = on(jiff::civil::Weekday::Friday);
+    edit(&scene.laptop, friday, "Come to our tasting on Saturday!");
+    edit(&scene.laptop, on(jiff::civil::Weekday::Monday), "Bring a friend on Saturday!");
+
+    let saved = add(&scene.laptop, CLOSURE);
+    let mut flagged = drafts(&scene.laptop);
+    flagged.retain(|draft| draft["contradictions"] != json!([]));
+    assert_eq!(json!([flagged.len(), flagged[0]["post"]]), json!([1, friday["post"]]));
+    assert_eq!(schedule(&scene.laptop, &flagged)["scheduled"], json!([]));
+
+    undo(&scene, &saved);
+    assert_eq!(schedule(&scene.laptop, &flagged)["scheduled"], json!([friday["post"]]));
+    let saved = add(&scene.laptop, CLOSURE);
+    let outdated = scene.ask("list_outdated_posts", json!({}));
+    assert_eq!(outdated[0]["post"], friday["post"]);
+    assert_eq!(outdated[0]["contradictions"][0]["passage"]["fact"], saved["news"]["id"]);
+}
+
+#[test]
+fn a_writers_post_about_news_is_true_whichever_came_first() {
+    let scene = midweek();
+    set_up(&scene.laptop, &["x"]);
+    let slot = scene.ask("get_week_brief", json!({}))["slots"][1]["local"].as_str().unwrap().replace('T', " ");
+    let post =
+        json!({ "slot": slot, "text": "Our quince tart is just £3.10.", "support": ["Almond pastry under slices"] });
+    let paste = json!({ "text": json!({ "posts": [post] }).to_string() });
+    let problems = || {
+        let mut week = drafts(&scene.laptop);
+        week.retain(|draft| draft["text"] == post["text"]);
+        week[0]["problems"].take()
+    };
+    let imported = scene.ask("import_week_plan", paste.clone());
+    assert_ne!(problems(), json!([]));
+    let saved = add(&scene.laptop, "The quince tart costs £3.10.");
+    assert_eq!(problems(), json!([]));
+
+    undo(&scene, &saved);
+    undo(&scene, &imported);
+    add(&scene.laptop, "The quince tart costs £3.10.");
+    assert_eq!(scene.ask("import_week_plan", paste)["doubtful"], json!([]));
+}
+
+#[test]
+fn colleagues_share_news_and_only_those_who_may_change_facts_add_it() {
+    let Some(server) = TeamServer::start() else { return };
+    let (ada, ben) = bakery(&server);
+    set_up(&ada, &["x"]);
+    let saved = add(&ada, DEAL);
+    ada.settles();
+    ben.settles();
+    assert_eq!(listed(&ben), [saved["news"].clone()]);
+    assert!(ben.call("save_news", json!({ "text": CLOSURE })).is_err());
+    assert_eq!(texts(&drafts(&ben)), [DEAL]);
+}

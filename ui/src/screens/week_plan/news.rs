@@ -1,0 +1,209 @@
+//! "Anything new this week?": one field, and the news that still holds.
+
+use contract::facts::OutdatedPost;
+use contract::news::{DeleteNews, ListNews, NewsView, SaveNews};
+use contract::upcoming_check::CheckUpcomingPosts;
+use domain::id::PersonaId;
+use jiff::civil::Date;
+use yew::prelude::*;
+
+use crate::backend::{use_action, use_query, use_query_if};
+use crate::components::{Button, DateField, Look, TextArea, To};
+use crate::frame::context::use_frame;
+use crate::frame::team::use_team;
+use crate::platform;
+use crate::route::Route;
+use crate::screens::questions::refusal;
+
+const FIELD: &str = "plan-news-text";
+const EDITED_TEXT: &str = "plan-news-edited";
+const EDITED_DAY: &str = "plan-news-until";
+/// Of the soonest posts that contradict any fact, so many are looked at. Today lists them all.
+const OUTDATED_MAX: u32 = 100;
+/// More closed days in a row are shown as a period.
+const LISTED_DAYS_MAX: usize = 3;
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub persona: PersonaId,
+}
+
+#[component]
+pub fn WeekNews(props: &Props) -> Html {
+    let (texts, clock, toaster) = use_frame();
+    let t = texts.questions;
+    let persona = Some(props.persona);
+    let may_change = use_team().is_none_or(|team| team.role.may_manage_personas());
+    let all = use_query(ListNews { persona }).data.unwrap_or_default();
+    let check = use_query_if((!all.is_empty()).then_some(CheckUpcomingPosts { limit: Some(OUTDATED_MAX) }));
+    let check = check.data.unwrap_or_default();
+    let action = use_action();
+    let text = use_state_eq(String::new);
+    let has_text = !text.trim().is_empty();
+    let today = clock.today();
+    let add = {
+        let action = action.clone();
+        let text = text.clone();
+        Callback::from(move |()| {
+            if !has_text || action.is_busy() {
+                return;
+            }
+            let request = SaveNews { persona, text: Some((*text).clone()), ..SaveNews::default() };
+            let toaster = toaster.clone();
+            let text = text.setter();
+            action.run(request, move |saved| {
+                text.set(String::new());
+                let last_day = texts.time.short_day(saved.news.until, today);
+                toaster.done_in_steps(t.news_added(&last_day), &saved.undo);
+                platform::focus_id(FIELD);
+            });
+        })
+    };
+    let onkeydown = {
+        let add = add.clone();
+        move |event: KeyboardEvent| {
+            if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
+                event.prevent_default();
+                event.stop_propagation();
+                add.emit(());
+            }
+        }
+    };
+    let rows = all.iter().map(|news| {
+        let is_its = |post: &&OutdatedPost| post.contradictions.iter().any(|found| found.passage.fact == news.id);
+        let contradicted: Vec<OutdatedPost> = check.outdated.iter().filter(is_its).cloned().collect();
+        html! { <Row key={news.id.to_string()} news={news.clone()} {contradicted} {may_change} /> }
+    });
+    html! {
+        if may_change || !all.is_empty() {
+            <section id="plan-news" class="card stack plan-news" aria-label={t.news_title()} data-own-keys="">
+                <label class="label" for={FIELD}>{ t.news_title() }</label>
+                if may_change {
+                    <div class="row plan-news-entry" {onkeydown}>
+                        <TextArea id={FIELD} rows={if has_text { 2_u32 } else { 1_u32 }} placeholder={t.news_placeholder()} value={(*text).clone()}
+                            wrong={action.error().is_some()} oninput={text.setter().to_callback()} />
+                        <Button id="plan-news-add" look={if has_text { Look::Go } else { Look::Plain }} disabled={!has_text} busy={action.is_busy()}
+                            onclick={add.reform(|_: MouseEvent| ())}>{ t.news_add() }</Button>
+                    </div>
+                }
+                if has_text { <p class="hint">{ t.news_hint() }</p> }
+                if let Some(error) = action.error() { { refusal(error, texts) } }
+                if !all.is_empty() { <ul class="stack">{ for rows }</ul> }
+            </section>
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct RowProps {
+    news: NewsView,
+    contradicted: Vec<OutdatedPost>,
+    may_change: bool,
+}
+
+fn listed(days: &[Date], name: impl Fn(Date) -> String) -> String {
+    let follows = |pair: &[Date]| matches!(pair, [day, next] if day.tomorrow().is_ok_and(|after| after == *next));
+    match days {
+        [first, .., last] if days.len() > LISTED_DAYS_MAX && days.windows(2).all(follows) => {
+            format!("{} – {}", name(*first), name(*last))
+        }
+        _ => days.iter().copied().map(name).collect::<Vec<_>>().join(" · "),
+    }
+}
+
+#[component]
+fn Row(props: &RowProps) -> Html {
+    let (texts, clock, toaster) = use_frame();
+    let t = texts.questions;
+    let news = &props.news;
+    let action = use_action();
+    let is_editing = use_state_eq(|| false);
+    let edit = is_editing.setter().to_callback().reform(|is_open: bool| {
+        platform::focus_when_drawn(if is_open { EDITED_TEXT } else { FIELD });
+        is_open
+    });
+    if *is_editing {
+        return html! { <Editor news={news.clone()} onclose={edit.reform(|()| false)} /> };
+    }
+    let remove = {
+        let action = action.clone();
+        let id = news.id;
+        Callback::from(move |_: MouseEvent| {
+            let toaster = toaster.clone();
+            action.run(DeleteNews { news: id }, move |deleted| {
+                let said = if deleted.remaining.is_some() { t.news_removed_post_stays() } else { t.news_removed() };
+                toaster.done_in_steps(said, &deleted.undo);
+                platform::focus_id(FIELD);
+            });
+        })
+    };
+    let name = |day: Date| texts.time.short_day(day, clock.today());
+    let posts = props.contradicted.iter().map(|outdated| {
+        let route = outdated.post.map_or(Route::Calendar, |post| Route::Post { post });
+        html! { <To {route} class="text-link cut"><bdi>{ &outdated.title }</bdi></To> }
+    });
+    html! {
+        <li class="stack plan-news-item">
+            <div class="row wrap">
+                <div class="grow">
+                    <p class="plan-news-words" dir="auto">{ &news.text }</p>
+                    <p class="sm muted">
+                        { t.news_holds(&name(news.until)) }
+                        if !news.closed.is_empty() { { " · " }{ t.news_closed(&listed(&news.closed, name)) } }
+                    </p>
+                </div>
+                if props.may_change {
+                    <Button look={Look::Quiet} onclick={edit.reform(|_: MouseEvent| true)}>{ t.news_edit() }</Button>
+                    <Button look={Look::Quiet} busy={action.is_busy()} onclick={remove}>{ t.news_remove() }</Button>
+                }
+            </div>
+            if !props.contradicted.is_empty() { <p class="row wrap sm">{ t.news_contradicts() }{ for posts }</p> }
+            if let Some(error) = action.error() { { refusal(error, texts) } }
+        </li>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct EditorProps {
+    news: NewsView,
+    onclose: Callback<()>,
+}
+
+#[component]
+fn Editor(props: &EditorProps) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let t = texts.questions;
+    let action = use_action();
+    let text = use_state_eq(|| props.news.text.clone());
+    let until = use_state_eq(|| props.news.until.to_string());
+    let last_day = until.parse::<Date>().ok();
+    let save = {
+        let action = action.clone();
+        let onclose = props.onclose.clone();
+        // a day that wasn't changed follows the new words
+        let chosen = last_day.filter(|day| *day != props.news.until);
+        let request = SaveNews { persona: None, news: Some(props.news.id), text: Some((*text).clone()), until: chosen };
+        Callback::from(move |_: MouseEvent| {
+            let toaster = toaster.clone();
+            let onclose = onclose.clone();
+            action.run(request.clone(), move |saved| {
+                toaster.done_in_steps(t.news_corrected(), &saved.undo);
+                onclose.emit(());
+            });
+        })
+    };
+    let is_complete = last_day.is_some() && !text.trim().is_empty();
+    html! {
+        <li class="stack plan-news-item">
+            <TextArea id={EDITED_TEXT} rows=2 label={t.news_title()} value={(*text).clone()} oninput={text.setter().to_callback()} />
+            <div class="row wrap">
+                <label for={EDITED_DAY}>{ t.news_until() }</label>
+                <DateField id={EDITED_DAY} value={(*until).clone()} onchange={until.setter().to_callback()} />
+                <span class="grow" />
+                <Button look={Look::Quiet} onclick={props.onclose.reform(|_: MouseEvent| ())}>{ texts.frame.cancel() }</Button>
+                <Button look={Look::Go} disabled={!is_complete} busy={action.is_busy()} onclick={save}>{ t.news_save() }</Button>
+            </div>
+            if let Some(error) = action.error() { { refusal(error, texts) } }
+        </li>
+    }
+}
