@@ -141,7 +141,9 @@ fn a_writers_post_about_news_is_true_whichever_came_first() {
 
     undo(&scene, &saved);
     undo(&scene, &imported);
-    add(&scene.laptop, "The quince tart costs £3.10.");
+    let saved = add(&scene.laptop, "The quince tart costs £3.10.");
+    // beside the news's own draft, it would be a repeat
+    scene.ask("discard_planned_drafts", json!({ "posts": [saved["post"]] }));
     assert_eq!(scene.ask("import_week_plan", paste)["doubtful"], json!([]));
 }
 

@@ -31,7 +31,7 @@ const DATE_LINES: usize = 2;
 /// The last is the first to be left out.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Worth {
-    /// A notice, what is sold out, what a slot must be about, and what describes the business.
+    /// News, a notice, what is sold out, what a slot must be about, and what describes the business.
     Essential,
     Current,
     Posted,
@@ -98,6 +98,7 @@ fn label(at: usize, source: &Source) -> String {
     let topic = &source.topic;
     let kind = match topic.kind {
         _ if source.is_holiday => "a coming date: give it one post, if it suits the business",
+        _ if source.is_news => "the owner's news: it outranks all other material, so no post may contradict it",
         _ if topic.is_own() => "the owner's own words",
         TopicKind::Idea => "the owner's idea for a post, so prefer it",
         TopicKind::Campaign => "a running campaign's internal brief: give it a post, but don't quote it",
@@ -175,7 +176,7 @@ impl Week {
         listed.iter().filter_map(Listed::shown).collect::<Vec<_>>().join(BETWEEN_SOURCES)
     }
 
-    /// Notices come first. The rest are the least used first, and of those the newest.
+    /// The owner's news and notices come first. The rest are the least used first, and of those the newest.
     fn listed(&self) -> Vec<Listed> {
         let used = Used::new(&self.posted);
         let quotations = self.recent_quotations();
@@ -199,7 +200,8 @@ impl Week {
             }
             let used_quarters = (4 * used_bytes).div_ceil(text.len().max(1));
             let listed = Listed { label: label(at, source), title: visible(&source.topic.source.title), passages: all };
-            ranked.push(((state.notices.is_empty(), !self.is_set(at), used_quarters, Reverse(source.stored)), listed));
+            let place = (!source.is_news, state.notices.is_empty(), !self.is_set(at));
+            ranked.push(((place, used_quarters, Reverse(source.stored)), listed));
         }
         ranked.sort_by_key(|(rank, _)| *rank);
         ranked.into_iter().map(|(_, listed)| listed).collect()
@@ -233,7 +235,7 @@ impl Week {
         quotations: &[String],
     ) -> Vec<(&'a str, Worth)> {
         let sections = sections(text);
-        if self.is_set(at) {
+        if self.is_set(at) || source.is_news {
             return sections.into_iter().map(|section| (section, Worth::Essential)).collect();
         }
         let has_one_topic_each = sections.len() > 1 || length(text) <= PASSAGE_MAX;
