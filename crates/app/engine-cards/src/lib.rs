@@ -15,6 +15,7 @@ mod preview;
 mod recipe;
 mod redraw;
 mod render;
+mod reword;
 mod swap;
 mod templates;
 
@@ -31,6 +32,7 @@ pub use self::pictures::{Added, draw_sizes};
 pub use self::planned::has_chosen_picture;
 pub use self::recipe::Recipe;
 pub use self::render::{add_card, add_designed_card};
+pub use self::reword::Reworded;
 
 /// Marks this crate's command handlers.
 #[derive(Debug)]

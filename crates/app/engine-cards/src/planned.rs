@@ -13,6 +13,8 @@ pub(crate) enum Reason {
     /// The user chose it for this post, so no later plan may replace the post.
     Choice,
     Redraw,
+    /// Its words change too, so the proposal no longer describes it.
+    Words,
 }
 
 /// Whether the user chose the picture of the planned draft that has this proposal.

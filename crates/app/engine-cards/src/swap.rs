@@ -131,7 +131,7 @@ impl Swap {
     #[boxed::boxed]
     pub async fn save(self, call: &Call, reason: Reason) -> Result<Swapped, ApiError> {
         let Self { to, mut replaced, mut undo } = self;
-        if let Some(post) = to.post.as_ref().filter(|post| post.draft != to.draft) {
+        if let Some(post) = to.post.as_ref().filter(|post| post.draft != to.draft && reason != Reason::Words) {
             undo.extend(planned::follow(&call.engine, post, &to.draft, reason).await?);
         }
         // its series gives the old card to later posts

@@ -110,7 +110,7 @@ pub struct PlannedDraftView {
     pub model: Option<String>,
     pub edited: bool,
     pub kept: bool,
-    /// What the checks found in the model's text. Both are empty once it is edited.
+    /// What the checks found in the model's text. Each stays until its words go, or a person confirms them.
     pub problems: Vec<Problem>,
     pub warnings: Vec<Warning>,
     /// Where its texts or its card contradict the persona's facts as they are now.
@@ -123,10 +123,10 @@ impl PlannedDraftView {
         self.model.is_none() && !self.edited && !self.kept
     }
 
-    /// It is scheduled with the others only after the user has kept or edited it.
+    /// It is scheduled with the others only after the user has kept it, or settled its problems. A bare topic needs an edit.
     pub const fn needs_review(&self) -> bool {
-        let is_doubtful = !self.problems.is_empty() || (self.model.is_none() && self.topic.needs_writing);
-        is_doubtful && !self.edited && !self.kept
+        let is_only_a_topic = self.model.is_none() && self.topic.needs_writing && !self.edited;
+        (is_only_a_topic || !self.problems.is_empty()) && !self.kept
     }
 
     /// The networks that an edit may have missed, because they have other words than the base text. While there are any, it is

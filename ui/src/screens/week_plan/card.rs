@@ -1,5 +1,6 @@
 //! One planned draft: its picture, text, networks, source and reason, and what can be done with it.
 
+use contract::plan_warnings::DraftWarnings;
 use contract::posts::CheckPolicies;
 use contract::program::OpenLink;
 use contract::week_plan::{Another, PlannedDraftView};
@@ -9,8 +10,8 @@ use ui_state::screens::week_plan::{ANOTHER, DISCARD, EDIT, KEEP, REWRITE};
 use yew::prelude::*;
 
 use super::notices::missed;
+use super::warnings::{Warning, elsewhere, underlined};
 use crate::backend::use_query_if;
-use crate::components::facts::contradictions;
 use crate::components::{Glyph, Icon, IconButton, NetworkIcon, Picture, network_icons, networks};
 use crate::frame::context::use_frame;
 use crate::screens::client_review::ClientMarks;
@@ -41,6 +42,8 @@ pub fn element_id(post: PostId) -> String {
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub draft: PlannedDraftView,
+    /// `None` until they are loaded.
+    pub checks: Option<DraftWarnings>,
     pub stage: Stage,
     pub is_current: bool,
     pub has_model: bool,
@@ -71,14 +74,19 @@ pub fn Card(props: &Props) -> Html {
         let url = topic.url.clone();
         move |_: MouseEvent| toaster.run_quietly(OpenLink { url: url.clone() })
     };
-    let problems = draft.problems.iter().map(|problem| texts.assistant.problem(problem));
-    let mut doubts: Vec<String> =
-        problems.chain(draft.warnings.iter().map(|one| texts.assistant.warning(one))).collect();
+    let warnings = props.checks.as_ref().map(|checks| checks.warnings.as_slice()).unwrap_or_default();
+    let unsourced = props.checks.as_ref().map(|checks| checks.unsourced.as_slice()).unwrap_or_default();
+    let mut doubts: Vec<String> = draft.warnings.iter().map(|one| texts.assistant.warning(one)).collect();
     // keeping a draft doesn't overrule the facts
     if let Some(contradiction) = draft.contradictions.first().filter(|_| props.stage == Stage::Ready) {
         doubts.push(texts.plan_problems.contradiction(&contradiction.found));
     } else if props.stage == Stage::Ready && draft.needs_review() {
-        doubts.push(if draft.problems.is_empty() { t.needs_writing() } else { t.needs_review() }.to_owned());
+        let hint = match warnings.iter().any(|warning| warning.words.is_some()) {
+            _ if draft.problems.is_empty() => t.needs_writing(),
+            true => texts.plan_warnings.held(),
+            false => t.needs_review(),
+        };
+        doubts.push(hint.to_owned());
     }
     let has_policy = draft.networks.iter().any(|one| one.forbids_duplicates() || one.closing_notice().is_some());
     let policies = use_query_if(has_policy.then_some(CheckPolicies { post: Some(post), repost: None }));
@@ -137,13 +145,16 @@ pub fn Card(props: &Props) -> Html {
                 if draft.text.trim().is_empty() {
                     <p class="planned-text muted" dir="auto" ondblclick={on(Act::Edit)}>{ title(draft) }</p>
                 } else {
-                    <p class="planned-text" dir="auto" ondblclick={on(Act::Edit)}>{ &draft.text }</p>
+                    <p class="planned-text" dir="auto" ondblclick={on(Act::Edit)}>{ underlined(&draft.text, unsourced, texts) }</p>
                 }
+                { elsewhere(&draft.text, unsourced, texts) }
                 { props.clients.answer(post) }
+                if !warnings.is_empty() {
+                    <ul class="sm planned-warnings">{ for warnings.iter().map(|warning| html! { <Warning {post} warning={warning.clone()} may_edit={props.may_edit} /> }) }</ul>
+                }
                 if !doubts.is_empty() {
                     <ul class="sm planned-doubts">{ for doubts.into_iter().map(|doubt| html! { <li class="row"><Glyph icon={Icon::Warning} /><bdi>{ doubt }</bdi></li> }) }</ul>
                 }
-                if !draft.contradictions.is_empty() { { contradictions(&draft.contradictions, texts) } }
                 <div class="sm muted planned-why">
                     <p class="row">
                         <Glyph {icon} /><b>{ kind }</b>

@@ -9,19 +9,17 @@ use contract::week_plan::{
 };
 use domain::Reject;
 use domain::document::planned_draft::PlannedDraft;
-use domain::job::plus;
 use domain::mutation::PostsChange;
 use domain::network::Network;
 use domain::reject::Field;
 use domain::schedule::Schedule;
-use engine_assistant::facts::fact_conflicts;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
 
 use super::doubts::Doubts;
+use super::runs;
 use super::stored::{self, Entry};
-use super::{DAY_S, runs};
 
 #[handler]
 async fn list_planned_drafts(call: &Call, command: ListPlannedDrafts) -> Result<PlannedDrafts, ApiError> {
@@ -32,8 +30,8 @@ async fn list_planned_drafts(call: &Call, command: ListPlannedDrafts) -> Result<
     // first, so that a run that is reported as over has all of its drafts
     let mut runs = runs::all(engine);
     runs.retain(|run| is_listed(run.persona));
-    let mut entries = stored::since(engine, persona, plus(engine.now(), -7 * DAY_S)).await?;
-    entries.retain(|entry| entry.is_open() && is_listed(entry.persona));
+    let mut entries = stored::listed(engine, persona).await?;
+    entries.retain(|entry| is_listed(entry.persona));
     Ok(PlannedDrafts { drafts: views(engine, &entries).await?, runs })
 }
 
@@ -55,9 +53,7 @@ pub(super) async fn views(engine: &Engine, entries: &[Entry]) -> Result<Vec<Plan
         }
         networks.sort_unstable();
         networks.dedup();
-        let statements = domain::shown::statements(draft, &texts);
-        let contradictions = fact_conflicts(engine, Some(entry.persona), &statements).await?;
-        let Doubts { problems, warnings, contradictions } = Doubts::of(entry, &texts, contradictions);
+        let doubts = Doubts::of(engine, entry, &texts).await?;
         views.push(PlannedDraftView {
             post: entry.post.id,
             persona: entry.persona,
@@ -73,9 +69,9 @@ pub(super) async fn views(engine: &Engine, entries: &[Entry]) -> Result<Vec<Plan
             model: Some(proposal.model.clone()).filter(|model| !model.is_empty()),
             edited,
             kept: entry.planned.kept,
-            problems,
-            warnings,
-            contradictions,
+            problems: doubts.problems(),
+            contradictions: doubts.contradictions(),
+            warnings: doubts.hints,
         });
     }
     Ok(views)

@@ -103,8 +103,7 @@ async fn obstacle(call: &Call, entry: &Entry, others: &[Entry]) -> Result<Option
         );
         return Ok(Some(ApiError { message, ..PlanProblem::NeedsReview.into() }));
     }
-    // `needs_review` takes any edit for a review
-    if view.needs_review() || !(view.kept || view.problems.is_empty()) {
+    if view.needs_review() {
         return Ok(Some(PlanProblem::NeedsReview.into()));
     }
     if !view.kept {

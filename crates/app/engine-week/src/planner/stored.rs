@@ -6,12 +6,15 @@ use assistant::by_rules::current;
 use contract::ApiError;
 use contract::program::Language;
 use domain::document::campaign::Campaign;
+use domain::document::chosen_picture::ChosenPicture;
 use domain::document::client_decisions::ClientDecisions;
+use domain::document::draft_checks::{Finding, Note};
 use domain::document::planned_draft::{Format, PictureKind, PlannedDraft, Proposal, Topic};
 use domain::document::reserved_draft::ReservedDraft;
 use domain::document::{Document, Typed};
 use domain::hash::ContentHash;
 use domain::id::{AccountId, PersonaId, PostId};
+use domain::job::{DAY_S, plus};
 use domain::mutation::When;
 use domain::post::{Draft, Image, Post, PostStatus};
 use domain::schedule::Schedule;
@@ -21,6 +24,8 @@ use engine_core::errors::storage;
 use engine_insights::best_times::format_label;
 use jiff::Timestamp;
 use jiff::civil::DateTime;
+
+use super::findings;
 
 const SINCE: &str = "SELECT data FROM document WHERE type = 'planned_draft' AND deleted = 0 \
     AND data ->> '$.body.when.local' >= ?1 AND (?2 IS NULL OR data ->> '$.body.persona' = ?2)";
@@ -66,6 +71,8 @@ pub(super) struct Entry {
     reserved: Option<ReservedDraft>,
     /// Somebody gave it another title or a label, which is no edit of the post either.
     pub is_renamed: bool,
+    /// About any of its proposals.
+    notes: Vec<Note>,
 }
 
 impl Entry {
@@ -83,6 +90,7 @@ impl Entry {
             was_sent: false,
             reserved: None,
             is_renamed: false,
+            notes: Vec::new(),
         })
     }
 
@@ -115,10 +123,22 @@ impl Entry {
         self.was_sent || self.reserved.is_some() || !self.post.deliveries.is_empty()
     }
 
-    /// Nobody has kept, reserved, changed, renamed or discarded it, or chosen its picture.
+    /// What is known about its proposal beyond the problems.
+    pub(super) fn findings(&self) -> impl Iterator<Item = &Finding> {
+        let proposal = ChosenPicture::text_of(&self.proposal);
+        self.notes.iter().filter(move |note| note.proposal == proposal).map(|note| &note.finding)
+    }
+
+    /// A writer wrote it, and no second reading has checked its meaning.
+    pub(super) fn is_unread(&self) -> bool {
+        !self.proposal.model.is_empty() && !self.findings().any(|finding| *finding == Finding::Read)
+    }
+
+    /// Nobody has kept, reserved, changed, renamed or discarded it, chosen its picture or settled one of its warnings.
     pub(super) fn is_untouched(&self) -> bool {
         let is_changed = self.is_changed() || self.has_chosen_picture || self.is_renamed;
-        self.is_open() && !self.planned.kept && !is_changed && !self.is_reserved()
+        let is_settled = self.findings().any(|finding| matches!(finding, Finding::Confirmed { .. }));
+        self.is_open() && !self.planned.kept && !is_changed && !is_settled && !self.is_reserved()
     }
 
     pub(super) fn is_unwritten(&self) -> bool {
@@ -216,6 +236,7 @@ async fn with_posts(engine: &Engine, documents: Vec<Typed<PlannedDraft>>) -> Res
             let reserved = engine.document::<ReservedDraft>(ReservedDraft::id_of(entry.post.id)).await?;
             entry.reserved = reserved.map(|reserved| reserved.text);
             entry.is_renamed = is_renamed(engine, entry).await?;
+            entry.notes = findings::notes(engine, entry.post.id).await?;
         }
     }
     Ok(entries)
@@ -234,6 +255,13 @@ pub(super) async fn since(
     let read = |row: &store::bulk::Row| serde_json::from_str::<Document>(&row.get::<String>(0).ok()?).ok()?.read();
     let mut entries = with_posts(engine, rows.iter().filter_map(read).collect()).await?;
     entries.sort_by_key(|entry| (entry.time.at, entry.post.id));
+    Ok(entries)
+}
+
+/// Those that the plan shows. One whose time has passed stays for another week.
+pub(super) async fn listed(engine: &Engine, persona: Option<PersonaId>) -> Result<Vec<Entry>, ApiError> {
+    let mut entries = since(engine, persona, plus(engine.now(), -7 * DAY_S)).await?;
+    entries.retain(Entry::is_open);
     Ok(entries)
 }
 

@@ -1,6 +1,7 @@
 //! Compares a post with the words that support it. It changes nothing: a post with a problem waits for a person.
 
 use domain::assist::{Problem, Source as Text};
+use domain::document::draft_checks::{Cause, Finding};
 use domain::document::planned_draft::{Format, Topic, TopicKind};
 use domain::post::Draft;
 use domain::text::phrases::Words;
@@ -14,7 +15,7 @@ use super::rows::Rows;
 use super::statements::Statements;
 use super::support::{Evidence, Index, spaced};
 use super::values::Values;
-use super::{Post, Week, marks};
+use super::{Post, Week, findings, marks};
 use crate::by_rules::{Standing, last_day, shortened};
 use crate::check::{is_garbled, wrong_language};
 use crate::links::References;
@@ -43,6 +44,8 @@ pub struct Checked {
     pub past: Option<Date>,
     /// The unknown marks in its texts. They are among the problems too.
     pub marks: Vec<String>,
+    /// See [`findings::of`].
+    pub(super) findings: Vec<Finding>,
 }
 
 pub struct Checker<'a> {
@@ -92,14 +95,17 @@ impl<'a> Checker<'a> {
 
         let marks = self.marks(post);
         let mut problems: Vec<Problem> = marks.iter().map(|mark| invented(mark)).collect();
-        problems.extend(self.unsupported(post, &words, &evidence, (day, event)));
+        let mut causes = Causes::default();
+        problems.extend(self.unsupported(post, &words, &evidence, (day, event), &mut causes));
         // these name whole passages, and so come after the problems that name one word of them
-        problems.extend(evidence.unknown.iter().map(|words| invented(words)));
+        problems.extend(evidence.unknown.iter().map(|words| causes.note(Cause::QuotationNotFound, invented(words))));
         let has_no_source = post.support.is_empty() || (source.is_none() && evidence.unknown.is_empty());
-        problems.extend(has_no_source.then(|| invented(&post.text)));
+        problems.extend(has_no_source.then(|| causes.note(Cause::NoSource, invented(&post.text))));
         // the owner's own words may say that it is back
-        let is_sites_offer = post.format == Some(Format::Offer) && !source.is_some_and(|source| source.topic.is_own());
-        problems.extend(self.sold_out(&words).filter(|_| is_sites_offer));
+        let is_owners = source.is_some_and(|source| source.topic.is_own() || source.is_news);
+        let is_sites_offer = post.format == Some(Format::Offer) && !is_owners;
+        let sold_out = self.sold_out(&words).filter(|_| is_sites_offer);
+        problems.extend(sold_out.map(|problem| causes.note(Cause::SoldOut, problem)));
         problems.extend(self.wrong_photo(post.photo, &words));
         for ((headline, text), photo) in post.slides.iter().zip(&post.slide_photos) {
             problems.extend(self.wrong_photo(*photo, &cut(&format!("{headline}\n{text}"), TEXT_MAX)));
@@ -114,13 +120,24 @@ impl<'a> Checker<'a> {
         let past = past.filter(|last| *last < day);
         if let Some(past) = past {
             let written = date.and_then(|date| words.get(date.span));
-            problems.push(invented(written.unwrap_or(&past.to_string())));
+            problems.push(causes.note(Cause::PastEvent, invented(written.unwrap_or(&past.to_string()))));
         }
-        Checked { topic: self.topic(post, &evidence), problems: without_repeats(problems), past, marks }
+        let mut findings = causes.0;
+        let texts = Vec::from_iter(post.texts().take(TEXTS_MAX).map(|text| cut(text, TEXT_MAX)));
+        let texts = texts.iter().map(String::as_str);
+        findings.extend(findings::unsourced(&self.index, texts, &evidence.near, self.week.language()));
+        Checked { topic: self.topic(post, &evidence), problems: without_repeats(problems), past, marks, findings }
     }
 
     /// The statements, values, names and quotations that the evidence lacks. `days` are the post's and its event's.
-    fn unsupported(&self, post: &Post, words: &str, evidence: &Evidence, days: (Date, Option<Date>)) -> Vec<Problem> {
+    fn unsupported(
+        &self,
+        post: &Post,
+        words: &str,
+        evidence: &Evidence,
+        days: (Date, Option<Date>),
+        causes: &mut Causes,
+    ) -> Vec<Problem> {
         let language = self.week.language();
         let rows = Rows::new(&evidence.near, language);
         let values = Values::new(&self.index, evidence, &rows, language, days);
@@ -141,13 +158,17 @@ impl<'a> Checker<'a> {
         for text in read_together(post) {
             problems.extend(rows.problems(&cut(&text, TEXT_MAX)));
         }
-        problems.extend(self.misquotations(post, evidence, &names));
+        problems.extend(self.misquotations(post, evidence, &names, causes));
         problems
     }
 
     /// Whether the owner has just told of the event. A date that was over by then is no forgotten announcement.
     fn is_owners_news(&self, evidence: &Evidence, event: Date, day: Date) -> bool {
         let source = evidence.source.and_then(|at| self.week.sources.get(at));
+        // news has a last day of its own
+        if source.is_some_and(|source| source.is_news) {
+            return true;
+        }
         let Some(source) = source.filter(|source| !self.week.is_piece && source.topic.is_own()) else { return false };
         let is_this_week = |fact: &meaning::Fact| matches!(fact.value, Value::Period("this week" | "next week"));
         let in_week = source.stored.iso_week_date().week() == day.iso_week_date().week();
@@ -184,7 +205,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Somebody's words must be exactly theirs.
-    fn misquotations(&self, post: &Post, evidence: &Evidence, names: &Names<'_>) -> Vec<Problem> {
+    fn misquotations(&self, post: &Post, evidence: &Evidence, names: &Names<'_>, causes: &mut Causes) -> Vec<Problem> {
         let author = post.card.get("author");
         if post.format != Some(Format::Quotation) && author.is_none() {
             return Vec::new();
@@ -216,7 +237,8 @@ impl<'a> Checker<'a> {
                 .is_some_and(|credited| !spaced(author).split_whitespace().any(|word| credited.contains(word)))
         };
         let is_stranger = |author: &&str| is_stranger(author) || is_other(author);
-        wrong.chain(author.map(String::as_str).filter(is_stranger)).map(invented).collect()
+        let wrong = wrong.map(|words| causes.note(Cause::QuotationNotFound, invented(words)));
+        wrong.chain(author.map(String::as_str).filter(is_stranger).map(invented)).collect()
     }
 
     /// The problem quotes the line that marks the product in the facts.
@@ -258,6 +280,17 @@ impl<'a> Checker<'a> {
                 .map(|other| Problem::TooSimilar { to: cut(other, 50) }),
         );
         problems
+    }
+}
+
+/// Names the problems that [`Problem`] has no variant for.
+#[derive(Default)]
+struct Causes(Vec<Finding>);
+
+impl Causes {
+    fn note(&mut self, cause: Cause, problem: Problem) -> Problem {
+        self.0.extend(words_of(&problem).map(|words| Finding::Cause { words: words.to_owned(), cause }));
+        problem
     }
 }
 

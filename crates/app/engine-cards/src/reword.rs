@@ -1,0 +1,90 @@
+//! Changes the same words in a post's texts, alt texts, polls, cards and slides.
+
+use contract::ApiError;
+use domain::id::PostId;
+use domain::image_cards::Slide;
+use domain::network::options::OptionValue;
+use domain::post::{Content, Draft};
+use engine_core::dispatch::Call;
+
+use crate::planned::Reason;
+use crate::recipe::Recipe;
+use crate::render::Destination;
+use crate::swap::{Shown, Swap};
+
+/// Gives a text's new wording.
+type Reword<'a> = &'a (dyn Fn(&str) -> String + Sync);
+
+/// A post whose cards are drawn again, and that isn't saved yet.
+pub struct Reworded(Swap);
+
+impl std::fmt::Debug for Reworded {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Reworded").finish_non_exhaustive()
+    }
+}
+
+impl Reworded {
+    /// # Errors
+    /// The post doesn't exist, or a card can't be drawn.
+    #[boxed::boxed]
+    pub async fn new(call: &Call, post: PostId, reword: Reword<'_>) -> Result<Self, ApiError> {
+        let to = Destination::of(call, Some(post), &[]).await?;
+        let cards = Shown::in_draft(&call.engine, &to.draft).await?;
+        let mut swap = Swap::new(to);
+        for old in &cards {
+            let recipe = reworded_card(old, reword);
+            if recipe.card.slides != old.recipe.card.slides {
+                swap.card(&call.for_persona(old.recipe.card.persona).await?, old, recipe).await?;
+            }
+        }
+        let Draft { base, targets, .. } = &mut swap.to.draft;
+        for content in std::iter::once(base).chain(targets.iter_mut().filter_map(|target| target.variant.as_mut())) {
+            reword_content(content, reword);
+        }
+        Ok(Self(swap))
+    }
+
+    pub const fn draft(&self) -> &Draft {
+        &self.0.to.draft
+    }
+
+    /// Returns what undoes it, newest first.
+    ///
+    /// # Errors
+    /// The post was changed meanwhile.
+    pub async fn save(self, call: &Call) -> Result<Vec<u64>, ApiError> {
+        Ok(self.0.save(call, Reason::Words).await?.undo)
+    }
+}
+
+/// A price that is struck through is meant to differ, and stays.
+fn reworded_card(old: &Shown, reword: Reword<'_>) -> Recipe {
+    let mut recipe = Recipe { card: old.undrawn(), design: old.recipe.design.clone() };
+    let fields = recipe.card.slides.iter_mut().flat_map(|slide| &mut slide.fields);
+    let texts = fields.filter(|(id, _)| id.as_str() != Slide::OLD_PRICE).map(|(_, text)| text);
+    let stressed = recipe.design.iter_mut().flat_map(|design| &mut design.designs).map(|design| &mut design.stress);
+    for text in texts.chain(&mut recipe.card.alts).chain(stressed) {
+        *text = reword(text);
+    }
+    recipe
+}
+
+fn reword_content(content: &mut Content, reword: Reword<'_>) {
+    for part in &mut content.parts {
+        for text in std::iter::once(&mut part.text).chain(part.images.iter_mut().map(|image| &mut image.alt)) {
+            *text = reword(text);
+        }
+    }
+    content.first_comment = reword(&content.first_comment);
+    let options = content.options.clone();
+    let is_shown = |text: &String| options.texts().any(|shown| shown == text);
+    for (network, key, value) in options.iter().filter(|(.., value)| value.texts().iter().any(is_shown)) {
+        let value = match value {
+            OptionValue::Text(text) => OptionValue::Text(reword(text)),
+            OptionValue::List(entries) => OptionValue::List(entries.iter().map(|entry| reword(entry)).collect()),
+            OptionValue::Number(_) => continue,
+        };
+        content.options.set(network, key, Some(value));
+    }
+}

@@ -1,0 +1,152 @@
+//! Lists a plan's warnings, and settles one: a person confirms its words, or takes the source's value.
+
+use assistant::week::findings::{Fix, has_word_lists};
+use assistant::week::recheck::{overlap, shows, stands};
+use contract::ApiError;
+use contract::assistant::Problem;
+use contract::facts::ContradictionKind;
+use contract::plan_warnings::{
+    ConfirmPlanWarning, DraftWarnings, FixPlanWarning, ListPlanWarnings, PlanWarning, PlanWarningFixed, PlanWarnings,
+    Why,
+};
+use contract::program::Saved;
+use domain::document::audience::Audience;
+use domain::document::chosen_picture::ChosenPicture;
+use domain::document::draft_checks::Finding;
+use domain::document::planned_draft::Proposal;
+use domain::id::PersonaId;
+use domain::post::Draft;
+use domain::shown;
+use engine_assistant::facts::fact_conflicts_on;
+use engine_cards::Reworded;
+use engine_core::dispatch::{Call, handler};
+use engine_core::engine::Engine;
+use engine_core::errors::bad_field;
+
+use super::doubts::{Doubts, contradiction_of};
+use super::findings::Findings;
+use super::stored::{self, Entry};
+use super::{persona_of, sources};
+
+#[handler]
+async fn list_plan_warnings(call: &Call, command: ListPlanWarnings) -> Result<PlanWarnings, ApiError> {
+    let persona = persona_of(call, command.persona).await?;
+    let call = &call.for_persona(Some(persona)).await?;
+    let entries = stored::listed(&call.engine, Some(persona)).await?;
+    let mut list = PlanWarnings::default();
+    for entry in &entries {
+        let Doubts { warnings, unsourced, .. } = with_fixes(&call.engine, entry).await?;
+        list.drafts.push(DraftWarnings { post: entry.post.id, warnings, unsourced });
+        list.unread.extend(entry.is_unread().then_some(entry.post.id));
+    }
+    let is_written = entries.iter().any(|entry| !entry.proposal.model.is_empty());
+    list.lacks_word_lists = is_written && !has_word_lists(&language(call, persona).await?);
+    Ok(list)
+}
+
+async fn language(call: &Call, persona: PersonaId) -> Result<String, ApiError> {
+    let audiences = call.engine.documents::<Audience>().await?.into_iter().map(|audience| audience.text);
+    let own: Vec<Audience> = audiences.filter(|audience| audience.personas.contains(&persona)).collect();
+    sources::language(call, &own).await
+}
+
+/// The source's value for a warning's words.
+fn right_value(warning: &PlanWarning) -> Option<&String> {
+    match &warning.why {
+        Why::Check { problem: Problem::Changed { from, .. }, cause: None } => Some(from),
+        Why::Contradiction { contradiction } if contradiction.kind == ContradictionKind::Value => {
+            Some(&contradiction.expected)
+        }
+        _ => None,
+    }
+}
+
+#[boxed::boxed]
+async fn with_fixes(engine: &Engine, entry: &Entry) -> Result<Doubts, ApiError> {
+    let files = engine.file_texts(&entry.post.draft.images()).await?;
+    let statements = shown::statements(&entry.post.draft, &files);
+    let mut doubts = Doubts::of(engine, entry, &files).await?;
+    for warning in doubts.warnings.iter_mut().filter(|warning| !warning.confirmed) {
+        let Some((words, right)) = warning.words.as_ref().zip(right_value(warning).cloned()) else { continue };
+        let Some(fixed) = Fix::new(words, &right).map(|fix| fix.applied_to(&statements)) else { continue };
+        // the same value may be right for another item in the post
+        let after = fact_conflicts_on(engine, entry.persona, &fixed, entry.time.local.date()).await?;
+        let is_safe = fixed != statements && !after.iter().any(|found| overlap(&found.found, &right));
+        warning.fix = is_safe.then_some(right);
+    }
+    Ok(doubts)
+}
+
+fn no_such_warning() -> ApiError {
+    bad_field("words", "This draft has no such warning any more. Look at its warnings again.")
+}
+
+#[handler]
+async fn confirm_plan_warning(call: &Call, command: ConfirmPlanWarning) -> Result<Saved, ApiError> {
+    let engine = &*call.engine;
+    let ConfirmPlanWarning { post, words, confirmed } = command;
+    let entry = stored::open(engine, post).await?;
+    let files = engine.file_texts(&entry.post.draft.images()).await?;
+    let mut warnings = Doubts::of(engine, &entry, &files).await?.warnings;
+    warnings.retain(|warning| warning.words.as_ref() == Some(&words));
+    if warnings.is_empty() {
+        return Err(no_such_warning());
+    }
+    let findings = Findings::of(&entry);
+    if !confirmed {
+        let covers =
+            |finding: &Finding| matches!(finding, Finding::Confirmed { words: said, .. } if shows(said, &words));
+        return Ok(Saved { undo: findings.change(engine, covers, Vec::new()).await? });
+    }
+    let confirmation = |warning: &PlanWarning| Finding::Confirmed {
+        words: words.clone(),
+        against: contradiction_of(warning).map(|contradiction| contradiction.expected.clone()),
+    };
+    let confirmations = warnings.iter().map(confirmation).collect();
+    Ok(Saved { undo: findings.add(engine, confirmations).await? })
+}
+
+#[handler]
+async fn fix_plan_warning(call: &Call, command: FixPlanWarning) -> Result<PlanWarningFixed, ApiError> {
+    let engine = &*call.engine;
+    let FixPlanWarning { post, words, fix: right } = command;
+    let entry = stored::open(engine, post).await?;
+    let offers_it =
+        |warning: &PlanWarning| warning.words.as_ref() == Some(&words) && warning.fix.as_ref() == Some(&right);
+    let is_offered = with_fixes(engine, &entry).await?.warnings.iter().any(offers_it);
+    let fix = Fix::new(&words, &right).filter(|_| is_offered).ok_or_else(no_such_warning)?;
+
+    let reword = |text: &str| fix.applied_to(text);
+    let reworded = Reworded::new(call, post, &reword).await?;
+    let noted = if entry.is_edited() { Vec::new() } else { propose(engine, &entry, reworded.draft(), right).await? };
+    let mut undo = reworded.save(call).await?;
+    undo.extend(noted);
+    Ok(PlanWarningFixed { undo })
+}
+
+/// Makes the `fixed` draft a proposal, because it isn't the owner's edit: no version was missed, and there is nothing to learn.
+/// Returns what undoes it, newest first.
+#[boxed::boxed]
+async fn propose(engine: &Engine, entry: &Entry, fixed: &Draft, right: String) -> Result<Vec<u64>, ApiError> {
+    let before = texts_of(engine, &entry.post.draft).await?;
+    let after = texts_of(engine, fixed).await?;
+    let mut proposal = entry.proposal.clone();
+    proposal.text = fixed.base.words().chars().take(Proposal::TEXT_MAX).collect();
+    proposal.hash = Proposal::hash_of(fixed);
+    proposal.problems.retain(|problem| stands(problem, &after, true) || !stands(problem, &before, true));
+    proposal.warnings.retain(|hint| hint.text.is_empty() || after.iter().any(|text| shows(text, &hint.text)));
+
+    // a person chose the value, so no later plan may replace the draft
+    let chosen = Finding::Confirmed { words: right, against: None };
+    let findings = Findings { proposal: ChosenPicture::text_of(&proposal), ..Findings::of(entry) };
+    let carried = entry.findings().cloned().chain([chosen]).collect();
+    let noted = findings.add(engine, carried).await?;
+    let mut planned = entry.planned.clone();
+    planned.proposals.push(proposal);
+    Ok(entry.save(engine, planned).await?.into_iter().chain(noted).collect())
+}
+
+async fn texts_of(engine: &Engine, draft: &Draft) -> Result<Vec<String>, ApiError> {
+    let files = engine.file_texts(&draft.images()).await?;
+    Ok(shown::texts(draft, &files).into_iter().map(String::from).collect())
+}

@@ -1,0 +1,98 @@
+//! The causes of problems, underlined words, fixes and the second reading.
+
+use assistant::week::findings::{self, Fix, has_word_lists};
+use assistant::week::second_reading::{self, Reading};
+use assistant::week::{Checker, Plan};
+use domain::document::draft_checks::{Cause, Finding};
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+use serde_json::json;
+
+use super::week_checks::week;
+
+const RYE: &str = "Seeded rye | £5.20";
+
+fn found(text: &str, support: &[&str]) -> Vec<Finding> {
+    let week = week();
+    let post = json!({ "slot": "2030-01-07 10:00", "format": "offer", "text": text, "support": support });
+    let checked = Checker::new(&week).check(&Plan::read(&post.to_string()).unwrap().posts[0], week.today, &[]);
+    findings::of(&checked).to_vec()
+}
+
+#[test]
+fn a_problem_that_is_no_invention_has_its_cause() {
+    for (text, support, words, cause) in [
+        ("The supper is on 3 October.", &["The supper is on 3 October 2029"][..], "3 October", Cause::PastEvent),
+        ("Seeded rye.", &[RYE, "Baked at dawn"], "Baked at dawn", Cause::QuotationNotFound),
+        ("Seeded rye.", &[], "Seeded rye.", Cause::NoSource),
+    ] {
+        let found = found(text, support);
+        assert!(found.contains(&Finding::Cause { words: words.into(), cause }), "{found:?}");
+    }
+}
+
+#[test]
+fn a_statements_unknown_words_are_underlined_but_not_a_scene_or_a_question() {
+    let text = "Soggy sandwiches ruin a picnic. The seeded rye is £5.20, with apricot jam. Feeling peckish?";
+    assert_eq!(found(text, &[RYE]), [Finding::Unsourced { words: "apricot jam".into() }]);
+    assert_eq!(found("Seeded rye with marmalade.", &[RYE]), [Finding::Unsourced { words: "marmalade".into() }]);
+    let scene = "It rains. Puddles gleam.\n\nThe rye steams in a basket on the windowsill of a cottage.";
+    assert_eq!(found(scene, &[RYE]), []);
+    assert!(has_word_lists("pt") && !has_word_lists("pl") && !has_word_lists("it"));
+}
+
+#[test]
+fn a_fix_replaces_one_value_in_any_spelling() {
+    let fix = Fix::new("£4.20", "£3.80").unwrap();
+    assert_eq!(fix.applied_to("Rye £4.20, cake £14.20, or 4.20 GBP."), "Rye £3.80, cake £14.20, or £3.80.");
+    assert_eq!(Fix::new("8am", "7am").unwrap().applied_to("8 loaves from 8am"), "8 loaves from 7am");
+    for (wrong, right) in [("£4.20", "7am"), ("8", "6"), ("Monday", "Friday"), ("rye is £4.20", "£3.80")] {
+        assert!(Fix::new(wrong, right).is_none(), "{wrong}");
+    }
+}
+
+fn readings() -> [Reading; 2] {
+    [Reading::new("Hungry? We deliver.\n\n#rye\n\nWe deliver.", "deliver"), Reading::new("Rye is £5.20.", RYE)]
+}
+
+fn ids(request: &str) -> Vec<&str> {
+    request.lines().filter_map(|line| line.strip_prefix("## Post ")).collect()
+}
+
+#[test]
+fn the_request_has_each_sentence_once_beside_the_sources_whole_sentence() {
+    let request = second_reading::request(&readings(), &week().sources);
+    assert!(request.contains("We don’t deliver.\nSentences:\n1. Hungry?\n2. We deliver.\n\n## Post"), "{request}");
+    assert_eq!(second_reading::read(&request, &readings()), [None, None], "the request is no answer");
+}
+
+#[test]
+fn an_answer_counts_only_for_the_drafts_that_it_covers_whole() {
+    let request = second_reading::request(&readings(), &[]);
+    let ids = ids(&request);
+    let wrong = Some(vec![Finding::Meaning { words: "We deliver.".into(), reason: "They don’t.".into() }]);
+    let answer = |sentences| {
+        let first = json!({ "id": ids[0], "wrong": [{ "sentences": sentences, "why": "They don’t." }] });
+        format!("Sure!\n```json\n{}\n```", json!({ "checked": [first, { "id": ids[1], "wrong": [] }] }))
+    };
+    let read = |answer: &str| second_reading::read(answer, &readings());
+    assert_eq!(read(&answer(json!([2]))), [wrong.clone(), Some(Vec::new())]);
+    assert_eq!(read(&answer(json!(2))), [wrong.clone(), Some(Vec::new())]);
+    assert_eq!(read(&answer(json!([1, 2])))[0].as_ref().unwrap().len(), 2);
+    assert_eq!(read(&answer(json!([9]))), [None, Some(Vec::new())]);
+    let whole = answer(json!([2]));
+    assert_eq!(read(whole.rsplit_once("\"wrong\"").unwrap().0), [wrong, None], "it is cut off");
+    assert_eq!(second_reading::read(&whole, &[Reading::new("Rye is £5.40.", RYE)]), [None], "it was edited");
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 128, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+    #[test]
+    fn an_answer_is_read_among_any_words(before in "[a-zé🥖 {}\\[\\]:,\n]{0,40}", why in "[a-zé][a-zé ,'\"]{0,30}[a-zé]", after in "\\PC{0,40}") {
+        let request = second_reading::request(&readings(), &[]);
+        let entry = json!({ "id": ids(&request)[1], "wrong": [{ "sentences": [1], "why": why }] });
+        let read = second_reading::read(&format!("{before}\n{}{after}", json!({ "checked": [entry] })), &readings());
+        prop_assert!(read[0].is_none() && read[1].as_ref().is_some_and(|found| found.len() == 1), "{read:?}");
+    }
+}

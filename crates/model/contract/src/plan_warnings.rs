@@ -1,0 +1,121 @@
+//! A planned draft's warnings, what settles each, and the second reading. This module isn't part of the offered API.
+
+use domain::assist::Problem;
+pub use domain::document::draft_checks::Cause;
+use domain::id::{PersonaId, PostId};
+use serde::{Deserialize, Serialize};
+
+use crate::facts::Contradiction;
+
+/// One warning for each mistake in a persona's planned drafts, the words that no source has, and what wasn't checked.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ListPlanWarnings {
+    /// May be left out if there is only one.
+    pub persona: Option<PersonaId>,
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlanWarnings {
+    /// In the order of `list_planned_drafts`.
+    pub drafts: Vec<DraftWarnings>,
+    /// The written drafts whose meaning no second reading has checked.
+    pub unread: Vec<PostId>,
+    /// Sendoff has no word lists for the persona's language, so claims, negations and weekdays weren't checked.
+    pub lacks_word_lists: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DraftWarnings {
+    pub post: PostId,
+    pub warnings: Vec<PlanWarning>,
+    /// Words that carry a claim, and that no source has. They hold nothing back.
+    pub unsourced: Vec<String>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlanWarning {
+    pub why: Why,
+    /// The words that `confirm_plan_warning` takes. `None` if truth isn't the question, as with a limit or a banned phrase.
+    pub words: Option<String>,
+    /// The source's value, which `fix_plan_warning` puts in their place.
+    pub fix: Option<String>,
+    /// A person said that the words are true, so it no longer holds the draft back.
+    pub confirmed: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+pub enum Why {
+    /// `cause` is more exact than `problem`, where there is one.
+    Check {
+        problem: Problem,
+        cause: Option<Cause>,
+    },
+    Contradiction {
+        contradiction: Contradiction,
+    },
+    /// A second reading found it. `reason` is in the reader's words.
+    Meaning {
+        reason: String,
+    },
+}
+
+/// Says that the words of one warning are true, or takes that back. It holds while the draft has those words.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ConfirmPlanWarning {
+    pub post: PostId,
+    /// [`PlanWarning::words`].
+    pub words: String,
+    pub confirmed: bool,
+}
+
+/// Puts the source's value in place of a warning's words, in every text, card and slide of the draft.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct FixPlanWarning {
+    pub post: PostId,
+    /// [`PlanWarning::words`].
+    pub words: String,
+    /// [`PlanWarning::fix`].
+    pub fix: String,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlanWarningFixed {
+    /// To take it all back, pass each to `undo`, in this order.
+    pub undo: Vec<u64>,
+}
+
+/// A text for any chat, which asks it to compare each sentence of the unread drafts with its source. `null` if none is unread.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct GetSecondReading {
+    /// May be left out if there is only one.
+    pub persona: Option<PersonaId>,
+}
+
+/// Takes a chat's answer to `get_second_reading`. Each finding becomes a warning that stays until its sentence changes.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ImportSecondReading {
+    /// May be left out if there is only one.
+    pub persona: Option<PersonaId>,
+    /// The whole answer, up to 100,000 bytes.
+    pub text: String,
+}
+
+impl ImportSecondReading {
+    pub const TEXT_MAX: usize = 100_000;
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SecondReadingImported {
+    /// The drafts that the answer covers. One that was edited since the text was copied stays unread.
+    pub read: Vec<PostId>,
+    /// Those of them in which it found a mistake.
+    pub doubtful: Vec<PostId>,
+    /// To take it all back, pass each to `undo`, in this order.
+    pub undo: Vec<u64>,
+}

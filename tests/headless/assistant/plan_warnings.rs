@@ -1,0 +1,109 @@
+//! Settling a planned draft's warnings, and the second reading.
+
+use serde_json::{Value, json};
+
+use super::Scene;
+use super::week_plan::{drafts, edit, list, next_week, schedule, set_up, stored};
+
+const RYE: &str = "Our seeded rye costs £5.20";
+
+/// A plan of one post, whose draft it returns.
+fn paste(scene: &Scene, mut post: Value) -> Value {
+    let brief = scene.ask("get_week_brief", json!({ "from": next_week() }));
+    post["slot"] = json!(brief["slots"][0]["local"].as_str().unwrap().replace('T', " "));
+    scene.ask("import_week_plan", json!({ "text": json!([post]).to_string() }));
+    drafts(&scene.laptop).remove(0)
+}
+
+fn checks(scene: &Scene) -> Value {
+    scene.ask("list_plan_warnings", json!({}))
+}
+
+fn warnings(scene: &Scene) -> Vec<Value> {
+    list(&checks(scene)["drafts"][0]["warnings"]).to_vec()
+}
+
+fn schedules(scene: &Scene) -> bool {
+    schedule(&scene.laptop, &drafts(&scene.laptop))["scheduled"] != json!([])
+}
+
+#[test]
+fn a_confirmation_settles_one_warning_and_can_be_undone() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["linkedin"]);
+    let draft = paste(&scene, json!({ "text": "Our seeded rye is gluten-free. It is vegan.", "support": [RYE] }));
+    let confirm = |words: &str, confirmed: bool| {
+        scene.ask("confirm_plan_warning", json!({ "post": draft["post"], "words": words, "confirmed": confirmed }))
+    };
+    let open = || list(&drafts(&scene.laptop)[0]["problems"]).len();
+    assert_eq!(open(), 2);
+    let done = confirm("vegan", true);
+    assert!(open() == 1 && !schedules(&scene));
+    scene.ask("undo", json!({ "undo": done["undo"] }));
+    assert_eq!(open(), 2);
+
+    confirm("vegan", true);
+    confirm("vegan", false);
+    assert_eq!(open(), 2);
+    let unknown = json!({ "post": draft["post"], "words": "rye", "confirmed": true });
+    assert!(scene.laptop.call("confirm_plan_warning", unknown).is_err());
+    confirm("vegan", true);
+    confirm("gluten-free", true);
+    edit(&scene.laptop, &draft, "Our seeded rye is gluten-free. It is vegan. Come by!");
+    assert!(warnings(&scene).iter().all(|warning| warning["confirmed"] == true) && schedules(&scene));
+}
+
+#[test]
+fn one_fix_corrects_every_text_and_the_card_and_is_no_edit() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["instagram", "x"]);
+    let text = "Our seeded rye costs £4.20. It is dense and moist, with sunflower and pumpkin seeds. Cut it thin, \
+        toast it slowly, and spread the butter right to the edges. It likes cheese, it likes soup, and it likes being left \
+        alone with you in a quiet kitchen. Which way do you like yours best, and who gets the crust?";
+    let card = json!({ "headline": "Seeded rye", "price": "£4.20" });
+    let post =
+        json!({ "format": "offer", "text": text, "short": "Seeded rye, £4.20.", "support": [RYE], "card": card });
+    let draft = paste(&scene, post);
+    let found = warnings(&scene);
+    assert_eq!(json!([found.len(), found[0]["words"], found[0]["fix"]]), json!([1, "£4.20", "£5.20"]));
+    let fix = |value: &str| json!({ "post": draft["post"], "words": "£4.20", "fix": value });
+    assert!(scene.laptop.call("fix_plan_warning", fix("£9.00")).is_err());
+
+    let fixed = scene.ask("fix_plan_warning", fix("£5.20"));
+    let now = drafts(&scene.laptop).remove(0);
+    let on_card = scene.ask("get_file_texts", json!({ "media": [now["image"]["media"]] })).to_string();
+    assert!(on_card.contains("£5.20") && !stored(&scene.laptop, &now)["draft"].to_string().contains("£4.20"));
+    assert_eq!(json!([now["edited"], warnings(&scene)]), json!([false, []]));
+    for undo in list(&fixed["undo"]) {
+        scene.ask("undo", json!({ "undo": undo }));
+    }
+    assert_eq!(drafts(&scene.laptop)[0], draft);
+    scene.ask("fix_plan_warning", fix("£5.20"));
+    assert!(schedules(&scene));
+}
+
+#[test]
+fn a_second_readings_finding_holds_the_draft_until_its_sentence_goes() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["linkedin"]);
+    let card = json!({ "headline": "Seeded rye" });
+    let draft =
+        paste(&scene, json!({ "text": "Our seeded rye costs £5.20. It is airy.", "support": [RYE], "card": card }));
+    let before = checks(&scene);
+    assert_eq!(json!([before["unread"], before["drafts"][0]["unsourced"]]), json!([[draft["post"]], ["airy"]]));
+    assert_eq!(draft["problems"], json!([]), "underlined words hold nothing back");
+
+    let request = scene.ask("get_second_reading", json!({}));
+    assert!(scene.laptop.call("import_second_reading", json!({ "text": request })).is_err());
+    let id = request.as_str().unwrap().lines().find_map(|line| line.strip_prefix("## Post ")).unwrap();
+    let answer = json!({ "checked": [{ "id": id, "wrong": [{ "sentences": [2], "why": "It is dense." }] }] });
+    let read = scene.ask("import_second_reading", json!({ "text": answer.to_string() }));
+    assert_eq!(json!([read["doubtful"], checks(&scene)["unread"]]), json!([[draft["post"]], []]));
+    assert_eq!(scene.ask("get_second_reading", json!({})), Value::Null);
+    assert_eq!(warnings(&scene)[0]["why"], json!({ "kind": "meaning", "reason": "It is dense." }));
+
+    edit(&scene.laptop, &draft, "Our seeded rye costs £5.20. It is airy. Come by!");
+    assert!(!schedules(&scene));
+    edit(&scene.laptop, &draft, "Our seeded rye costs £5.20. It is dense.");
+    assert!(schedules(&scene));
+}

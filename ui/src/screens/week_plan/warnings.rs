@@ -1,0 +1,123 @@
+//! A planned draft's warnings, each with what settles it, and its underlined words.
+
+use contract::plan_warnings::{Cause, ConfirmPlanWarning, FixPlanWarning, PlanWarning, Why};
+use domain::id::PostId;
+use yew::prelude::*;
+
+use crate::backend::{call, use_action};
+use crate::components::facts::contradictions;
+use crate::components::{Button, Glyph, Icon, Look};
+use crate::frame::context::use_frame;
+use crate::i18n::Texts;
+
+fn sentence(warning: &PlanWarning, texts: &'static Texts) -> String {
+    let t = texts.plan_warnings;
+    let words = warning.words.as_deref().unwrap_or_default();
+    match &warning.why {
+        _ if warning.confirmed => t.confirmed(words),
+        Why::Check { cause: Some(Cause::PastEvent), .. } => t.past_event(words),
+        Why::Check { cause: Some(Cause::SoldOut), .. } => t.sold_out(words),
+        Why::Check { cause: Some(Cause::QuotationNotFound), .. } => t.quotation_not_found(words),
+        Why::Check { cause: Some(Cause::NoSource), .. } => t.no_source().to_owned(),
+        Why::Check { problem, cause: None } => texts.assistant.problem(problem),
+        Why::Contradiction { contradiction } => texts.plan_problems.contradiction(&contradiction.found),
+        Why::Meaning { reason } => t.meaning(words, reason),
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub post: PostId,
+    pub warning: PlanWarning,
+    pub may_edit: bool,
+}
+
+/// An item of the card's list.
+#[component]
+pub fn Warning(props: &Props) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let t = texts.plan_warnings;
+    let (post, warning) = (props.post, &props.warning);
+    let fixing = use_action();
+    let words = warning.words.clone().unwrap_or_default();
+    let confirm = {
+        let toaster = toaster.clone();
+        let command = ConfirmPlanWarning { post, words: words.clone(), confirmed: !warning.confirmed };
+        Callback::from(move |_: MouseEvent| match command.confirmed {
+            true => toaster.run(command.clone(), t.confirmed(&command.words)),
+            false => toaster.run_quietly(command.clone()),
+        })
+    };
+    let fix = {
+        let fixing = fixing.clone();
+        let command = FixPlanWarning { post, words, fix: warning.fix.clone().unwrap_or_default() };
+        Callback::from(move |_: MouseEvent| {
+            let toaster = toaster.clone();
+            let command = command.clone();
+            fixing.try_spawn(async move {
+                let said = t.fixed(&command.fix);
+                match call(command).await {
+                    Ok(fixed) => toaster.done_in_steps(said, &fixed.undo),
+                    Err(error) => toaster.fail(&error),
+                }
+                Ok(())
+            });
+        })
+    };
+    let message = match &warning.why {
+        Why::Contradiction { contradiction } if !warning.confirmed => {
+            contradictions(std::slice::from_ref(contradiction), texts)
+        }
+        _ => html! {
+            <p class="row">
+                <Glyph icon={if warning.confirmed { Icon::Check } else { Icon::Warning }} /><bdi>{ sentence(warning, texts) }</bdi>
+            </p>
+        },
+    };
+    html! {
+        <li class={classes!("planned-warning", warning.confirmed.then_some("muted"))}>
+            { message }
+            if props.may_edit && warning.words.is_some() {
+                <div class="row wrap">
+                    if let Some(value) = &warning.fix {
+                        <Button class="planned-fix" busy={fixing.is_busy()} onclick={fix}>{ t.use_value(value) }</Button>
+                    }
+                    <Button class="planned-confirm" look={Look::Quiet} onclick={confirm}>{ if warning.confirmed { t.take_back() } else { t.confirm() } }</Button>
+                </div>
+            }
+        </li>
+    }
+}
+
+/// The text, with the `unsourced` words underlined.
+pub fn underlined(text: &str, unsourced: &[String], texts: &'static Texts) -> Html {
+    let is_whole = |at: usize, words: &str| {
+        let before = text.get(..at).unwrap_or_default();
+        let after = text.get(at + words.len()..).unwrap_or_default();
+        !before.ends_with(char::is_alphabetic) && !after.starts_with(char::is_alphabetic)
+    };
+    let mut found: Vec<(usize, &str)> = unsourced.iter().flat_map(|words| text.match_indices(words.as_str())).collect();
+    found.retain(|(at, words)| is_whole(*at, words));
+    found.sort_by_key(|(at, words)| (*at, std::cmp::Reverse(words.len())));
+    let mut parts = Vec::new();
+    let mut end = 0;
+    for (at, words) in found {
+        // it has no start if it is inside the one before
+        let Some(before) = text.get(end..at) else { continue };
+        parts.push(
+            html! { <>{ before }<u class="planned-unsourced" title={texts.plan_warnings.unsourced()}>{ words }</u></> },
+        );
+        end = at + words.len();
+    }
+    html! { <>{ for parts }{ text.get(end..).unwrap_or_default() }</> }
+}
+
+/// The `unsourced` words that only a card, a slide or another network's version has.
+pub fn elsewhere(text: &str, unsourced: &[String], texts: &'static Texts) -> Html {
+    let others: Vec<&str> = unsourced.iter().map(String::as_str).filter(|words| !text.contains(words)).collect();
+    html! {
+        if !others.is_empty() {
+            <p class="sm muted">{ texts.plan_warnings.unsourced() }{ ": " }<bdi>{ others.join(", ") }</bdi></p>
+        }
+    }
+}
