@@ -15,6 +15,8 @@ const LINES_SHOWN: usize = 8;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub fact: FactView,
+    /// Reading the website again updates it. Reloading it alone would drop its marks and corrections.
+    pub is_from_website: bool,
     /// The user may change it.
     pub may: bool,
     pub onedit: Callback<Option<Editing>>,
@@ -24,19 +26,20 @@ pub struct Props {
 pub fn FactCard(props: &Props) -> Html {
     let (texts, clock, toaster) = use_frame();
     let (t, fact, id) = (texts.facts, &props.fact, props.fact.id);
+    let is_from_website = props.is_from_website;
     let edit = {
         let (toaster, onedit) = (toaster.clone(), props.onedit.clone());
         Callback::from(move |_: MouseEvent| {
             let (toaster, onedit) = (toaster.clone(), onedit.clone());
             spawn_local(async move {
                 match call(GetFact { fact: id }).await {
-                    Ok(fact) => onedit.emit(Some(Editing::of(fact))),
+                    Ok(fact) => onedit.emit(Some(Editing { is_from_website, ..Editing::of(fact) })),
                     Err(error) => toaster.fail(&error),
                 }
             });
         })
     };
-    let reload = fact.persona.filter(|_| fact.kind == FactKind::Page).map(|persona| {
+    let reload = fact.persona.filter(|_| fact.kind == FactKind::Page && !props.is_from_website).map(|persona| {
         let (toaster, url) = (toaster.clone(), fact.source.clone());
         Callback::from(move |_: MouseEvent| {
             let (toaster, url) = (toaster.clone(), url.clone());

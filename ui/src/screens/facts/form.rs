@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::components::{Field, FormDialog, Notice, NoticeTone, TextArea, TextInput};
 use crate::frame::context::use_frame;
 use crate::i18n::problem;
+use crate::screens::website::has_marks;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Editing {
@@ -21,12 +22,21 @@ pub struct Editing {
     pub warnings: String,
     /// The text as it is stored, with its warnings.
     pub base: String,
+    pub is_from_website: bool,
 }
 
 impl Editing {
     pub fn of(fact: FactView) -> Self {
         let (text, warnings) = (fact.without_warnings(), fact.warnings().collect::<Vec<_>>().join(" "));
-        Self { fact: Some(fact.id), kind: fact.kind, title: fact.title, text, warnings, base: fact.text }
+        Self {
+            fact: Some(fact.id),
+            kind: fact.kind,
+            title: fact.title,
+            text,
+            warnings,
+            base: fact.text,
+            ..Self::default()
+        }
     }
 }
 
@@ -75,6 +85,7 @@ pub fn FactForm(props: &Props) -> Html {
     let (hint, placeholder) = match start.kind {
         FactKind::Note => (t.note_hint(), t.note_example()),
         FactKind::Avoid => (t.avoid_hint(), t.avoid_example()),
+        FactKind::Page if start.is_from_website => (texts.website.page_hint(), ""),
         FactKind::File | FactKind::Page => (t.imported_hint(), ""),
     };
     let error = wrong.map(|found| AttrValue::from(problem(found, texts)));
@@ -89,6 +100,7 @@ pub fn FactForm(props: &Props) -> Html {
             <Field id="fact-text" label={t.text_label()} {hint} {error}>
                 <TextArea id="fact-text" rows={10} value={(*text).clone()} oninput={on_text} {placeholder} wrong={wrong.is_some()} />
             </Field>
+            if has_marks(&start.text) { <p class="hint">{ texts.website.marks_hint() }</p> }
         </FormDialog>
     }
 }

@@ -5,8 +5,10 @@ mod files;
 mod form;
 mod outdated;
 mod page;
+mod website;
 
-use contract::facts::{FactKind, FactSaved, ListFacts, SearchFacts};
+use contract::facts::{FactKind, FactSaved, FactView, ListFacts, SearchFacts};
+use contract::website_pages::GetWebsite;
 use domain::id::PersonaId;
 use ui_state::screens::facts::NEW;
 use yew::prelude::*;
@@ -16,6 +18,7 @@ use self::files::use_files;
 use self::form::{Editing, FactForm};
 pub use self::outdated::OutdatedPosts;
 use self::page::PageForm;
+use self::website::WebsitePanel;
 use crate::backend::{use_query, use_query_if};
 use crate::components::facts::quote;
 use crate::components::{Button, Empty, Icon, Look, Skeleton, TextInput, use_pace, view};
@@ -40,6 +43,8 @@ pub struct Props {
 pub fn PersonaFacts(props: &Props) -> Html {
     let (t, persona) = (use_texts().facts, props.persona);
     let facts = use_query(ListFacts { persona: Some(persona) });
+    let website = use_query(GetWebsite { persona }).data.and_then(|site| (*site).clone());
+    let is_from_website = |fact: &FactView| website.as_ref().is_some_and(|site| site.read.contains(&fact.source));
     let may = use_team().is_none_or(|team| team.role.may_manage_personas());
     let (editing, adds_page, typed) =
         (use_state_eq(|| None::<Editing>), use_state_eq(|| false), use_state_eq(String::new));
@@ -69,7 +74,7 @@ pub fn PersonaFacts(props: &Props) -> Html {
                     <Empty icon={Icon::Table} title={t.empty()} text={t.empty_text()} />
                 } else {
                     <ul class="fact-cards" aria-label={t.title()}>
-                        { for facts.iter().map(|fact| html! { <FactCard key={fact.id.to_string()} fact={fact.clone()} {may} onedit={edit.clone()} /> }) }
+                        { for facts.iter().map(|fact| html! { <FactCard key={fact.id.to_string()} fact={fact.clone()} is_from_website={is_from_website(fact)} {may} onedit={edit.clone()} /> }) }
                     </ul>
                 }
             }
@@ -89,6 +94,7 @@ pub fn PersonaFacts(props: &Props) -> Html {
                 <div class="fact-search"><TextInput id="fact-search" kind="search" value={(*typed).clone()} {oninput} label={t.search()} placeholder={t.search()} /></div>
             </div>
             { files.notices }
+            if let Some(site) = website.clone() { <WebsitePanel key={persona.to_string()} {persona} {site} {may} /> }
             { body }
             if may { <p class="xs muted">{ t.limits() }</p> }
             <OutdatedPosts />

@@ -1,6 +1,7 @@
 //! The first step: a URL or a pasted text, and the progress of reading it.
 
-use contract::website::{PersonaProposed, ProposePersona, WebsiteProblem};
+use contract::website::{ProposePersona, WebsiteProblem};
+use contract::website_pages::{ReadWebsite, WebsiteRead};
 use contract::{ApiError, Code};
 use ui_state::screens::website::short_url;
 use yew::prelude::*;
@@ -46,7 +47,7 @@ pub fn Address(props: &Props) -> Html {
         platform::focus_when_drawn("website-text");
     });
     let text = state.text.clone().filter(|_| *from_text || state.is_bio).unwrap_or_default();
-    let request = ProposePersona { url: state.url.clone(), text, ..ProposePersona::default() };
+    let request = ReadWebsite { url: state.url.clone(), text, ..ReadWebsite::default() };
     let cancel = session.on(|state, ()| {
         state.step = Step::Address;
         platform::focus_id("website-url");
@@ -115,7 +116,7 @@ pub fn Address(props: &Props) -> Html {
     }
 }
 
-fn finish(state: &mut State, result: Result<PersonaProposed, ApiError>) {
+fn finish(state: &mut State, result: Result<WebsiteRead, ApiError>) {
     match result {
         Ok(proposed) => state.show(proposed),
         Err(error) => {
@@ -129,8 +130,8 @@ fn finish(state: &mut State, result: Result<PersonaProposed, ApiError>) {
 
 #[derive(Properties, PartialEq)]
 struct ReadingProps {
-    request: ProposePersona,
-    ondone: Callback<Result<PersonaProposed, ApiError>>,
+    request: ReadWebsite,
+    ondone: Callback<Result<WebsiteRead, ApiError>>,
     oncancel: Callback<()>,
 }
 
@@ -140,7 +141,7 @@ fn Reading(props: &ReadingProps) -> Html {
     let texts = use_texts();
     let progress = use_job(
         props.request.clone(),
-        |request, job| ProposePersona { job: Some(job), ..request.clone() },
+        |request, job| ReadWebsite { job: Some(job), ..request.clone() },
         props.ondone.clone(),
     );
     let url = short_url(if progress.text.is_empty() { &props.request.url } else { &progress.text });

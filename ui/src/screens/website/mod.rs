@@ -8,6 +8,7 @@ mod look;
 mod proposal;
 mod sections;
 mod session;
+pub mod unread;
 
 use yew::prelude::*;
 
@@ -18,6 +19,11 @@ use self::session::{Step, use_session};
 pub use self::session::{request, request_bio};
 use crate::components::{Bar, use_focus_on_step};
 use crate::i18n::use_texts;
+
+/// Whether a fact's text has a line that starts with a mark, such as `[Notice]`.
+pub fn has_marks(text: &str) -> bool {
+    text.lines().any(|line| line.strip_prefix('[').is_some_and(|rest| rest.starts_with(char::is_uppercase)))
+}
 
 #[component]
 pub fn WebsiteScreen() -> Html {

@@ -1,7 +1,6 @@
 //! The page on which a proposal is corrected and accepted.
 
 use contract::looks::SaveLook;
-use contract::website::AcceptPersona;
 use domain::document::persona_brand::PersonaBrand;
 use ui_state::screens::website::{Item, Review, short_url};
 use yew::platform::spawn_local;
@@ -50,6 +49,7 @@ pub fn Proposal(props: &Props) -> Html {
             <div class="website-page">
                 <header><h2>{ t.found() }</h2><p class="website-lead">{ lead }</p></header>
                 if proposal.persona.is_some() { <Notice>{ t.adds_to_persona() }</Notice> }
+                if state.needs_text() { { sections::missing_text(session, texts) } }
                 <Identity session={session.clone()} {fault} />
                 <LookSection session={session.clone()} />
                 if !state.is_bio { { sections::photos(session, review, texts) } }
@@ -90,10 +90,11 @@ fn accept(session: &Session, toaster: &Toaster) {
     };
     session.change(|state| (state.step, state.error) = (Step::Saving, None));
     let look = state.look;
+    let request = state.acceptance(proposal, toaster.texts.website.text());
     let (session, toaster) = (session.clone(), toaster.clone());
     spawn_local(async move {
-        let (t, name) = (toaster.texts.website, proposal.name.clone());
-        match call(AcceptPersona { proposal }).await {
+        let (t, name) = (toaster.texts.website, request.proposal.name.clone());
+        match call(request).await {
             Ok(accepted) => {
                 // before the week is drawn
                 if let Some(look) = look

@@ -2,13 +2,19 @@
 
 use contract::accounts::ListAccounts;
 use contract::personas::ListPersonas;
+use contract::website::{PersonaProposal, WebsiteProblem};
+use contract::website_pages::ReadWebsite;
 use domain::language::LanguageCode;
 use ui_state::screens::website::{Item, Review, excerpt, short_url};
 use yew::prelude::*;
 
+use super::has_marks;
 use super::session::Session;
-use crate::backend::use_query_for;
-use crate::components::{AccountChip, Choices, Field, Glyph, Icon, Select, Switch, TextArea, TextInput, pick_chip};
+use super::unread::UnreadPages;
+use crate::backend::{use_action, use_query_for};
+use crate::components::{
+    AccountChip, Choices, Field, Glyph, Icon, Notice, NoticeTone, Select, Switch, TextArea, TextInput, pick_chip,
+};
 use crate::i18n::{Texts, use_texts};
 use crate::platform::language_names;
 
@@ -47,7 +53,8 @@ pub fn photos(session: &Session, review: &Review, texts: &'static Texts) -> Html
 }
 
 pub fn facts(session: &Session, review: &Review, texts: &'static Texts) -> Html {
-    let (t, all, skipped) = (texts.website, &review.proposal.facts, &session.get().skipped);
+    let t = texts.website;
+    let all = &review.proposal.facts;
     let rows = all.iter().enumerate().map(|(place, fact)| {
         let oninput = session.on_review(move |review, text: String| {
             if let Some(fact) = review.proposal.facts.get_mut(place) {
@@ -64,21 +71,58 @@ pub fn facts(session: &Session, review: &Review, texts: &'static Texts) -> Html 
                         <Glyph icon={Icon::Down} />
                     </summary>
                     <TextArea id={format!("website-fact-{place}")} rows={10} label={fact.title.clone()} value={fact.text.clone()} {oninput} />
+                    if has_marks(&fact.text) { <p class="hint">{ t.marks_hint() }</p> }
                     <p class="cut xs muted">{ short_url(&fact.url) }</p>
                 </details>
             </li>
         }
     });
-    let is_barred = skipped.iter().any(|page| page.problem == contract::website::WebsiteProblem::Robots);
-    let unread = skipped.iter().map(|page| short_url(&page.url)).collect::<Vec<_>>().join(", ");
     html! {
         <section id="website-facts" class="card website-section">
             <div><h3>{ texts.facts.title() }</h3><p class="hint">{ if all.is_empty() { t.no_facts() } else { t.facts_hint() } }</p></div>
             if !all.is_empty() { <ul class="list">{ for rows }</ul> }
-            if !skipped.is_empty() { <p class="hint website-skipped">{ t.skipped(&unread) }if is_barred { { " " }{ t.skipped_robots() } }</p> }
+            <Unread session={session.clone()} />
             if review.proposal.feed.is_some() {
                 <Switch id="website-feed" label={t.feed()} on={review.keeps(Item::Feed)} onchange={toggle::<bool>(session, Item::Feed)} />
             }
+        </section>
+    }
+}
+
+#[component]
+fn Unread(props: &Props) -> Html {
+    let texts = use_texts();
+    let action = use_action();
+    let state = props.session.get();
+    let Some(Review { proposal, .. }) = &state.review else { return Html::default() };
+    let onadd = (proposal.facts.len() < PersonaProposal::FACTS_MAX).then(|| {
+        let action = action.clone();
+        let session = props.session.clone();
+        let request = ReadWebsite { url: proposal.url.clone(), skip_images: true, ..ReadWebsite::default() };
+        Callback::from(move |url: String| {
+            let session = session.clone();
+            let request = ReadWebsite { add: vec![url.clone()], ..request.clone() };
+            action.run(request, move |read| session.change(|state| state.add_page(&url, read)));
+        })
+    });
+    html! {
+        <>
+            <UnreadPages pages={state.unread.clone()} {onadd} busy={action.is_busy()} />
+            if let Some(error) = action.error() { <Notice tone={NoticeTone::Warn}>{ texts.error(error) }</Notice> }
+        </>
+    }
+}
+
+/// Asks for the text of a site that needs JavaScript.
+pub fn missing_text(session: &Session, texts: &'static Texts) -> Html {
+    let t = texts.website;
+    let text = session.get().text.clone().unwrap_or_default();
+    html! {
+        <section class="card website-section">
+            <Notice tone={NoticeTone::Warn}>{ texts.website_problems.sentence(WebsiteProblem::NeedsJavascript) }</Notice>
+            <Field id="website-text" label={t.text()} hint={t.text_hint()}>
+                <TextArea id="website-text" rows={6} value={text} oninput={session.on(|state, text: String| state.text = Some(text))} />
+            </Field>
         </section>
     }
 }

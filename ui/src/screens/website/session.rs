@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use contract::ApiError;
-use contract::website::{PersonaProposed, ProposePersona, SkippedPage};
+use contract::website::{PersonaProposal, ProposePersona, ProposedFact};
+use contract::website_pages::{AcceptWebsite, WebsiteRead};
+use domain::document::website_reading::{PageReading, UnreadPage, UnreadReason};
 use domain::id::PersonaId;
 use domain::looks::Look;
 use ui_state::screens::website::Review;
@@ -37,7 +39,8 @@ pub struct State {
     /// The look that the user picked.
     pub look: Option<Look>,
     pub previews: BTreeMap<String, AttrValue>,
-    pub skipped: Vec<SkippedPage>,
+    pub pages: Vec<PageReading>,
+    pub unread: Vec<UnreadPage>,
 }
 
 impl State {
@@ -53,11 +56,39 @@ impl State {
         }
     }
 
-    pub fn show(&mut self, proposed: PersonaProposed) {
+    pub fn show(&mut self, proposed: WebsiteRead) {
         self.previews = proposed.previews.into_iter().map(|(url, image)| (url, AttrValue::Rc(image.into()))).collect();
-        (self.review, self.skipped) = (Some(Review::new(proposed.proposal)), proposed.skipped);
+        self.review = Some(Review::new(proposed.proposal));
+        self.pages = proposed.pages;
+        self.unread = proposed.unread;
         self.look = None;
         self.step = Step::Review;
+    }
+
+    /// Takes over what reading the site with the page at `url` added. The user's corrections stay.
+    pub fn add_page(&mut self, url: &str, read: WebsiteRead) {
+        let Some(review) = self.review.as_mut().filter(|review| review.proposal.url == read.proposal.url) else {
+            return;
+        };
+        let is_new = |url: &str| self.pages.iter().all(|known| known.url != url);
+        review.proposal.facts.extend(read.proposal.facts.into_iter().filter(|fact| is_new(&fact.url)));
+        let new_pages: Vec<PageReading> = read.pages.into_iter().filter(|page| is_new(&page.url)).collect();
+        self.pages.extend(new_pages);
+        self.unread.retain(|page| page.url != url);
+        self.unread.splice(0..0, read.unread.into_iter().filter(|page| page.url == url));
+    }
+
+    /// Whether the site only shows its text with JavaScript, so that the user is asked to paste it.
+    pub fn needs_text(&self) -> bool {
+        let is_home = |url: &str| self.review.as_ref().is_some_and(|review| review.proposal.url == url);
+        self.unread.iter().any(|page| page.reason == UnreadReason::NeedsJavascript && is_home(&page.url))
+    }
+
+    /// The request that saves `proposal`. A text that was pasted for such a site becomes a fact called `title`.
+    pub fn acceptance(&self, mut proposal: PersonaProposal, title: &str) -> AcceptWebsite {
+        let pasted = self.text.clone().filter(|_| self.needs_text());
+        proposal.facts.extend(pasted.map(|text| ProposedFact { title: title.to_owned(), text, url: String::new() }));
+        AcceptWebsite { proposal, pages: self.pages.clone(), unread: self.unread.clone() }
     }
 }
 
