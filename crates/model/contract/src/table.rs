@@ -5,7 +5,6 @@
 macro_rules! commands {
     ($with:ident) => {
         $with! {
-            // the program
             status::GetProgram => status::Program, "get_program", Reads[Program, Vault];
             program::NamePerson => program::Saved, "name_person", Writes[Program];
             program::ChangeSettings => program::Settings, "change_settings", Writes[Program];
@@ -19,10 +18,8 @@ macro_rules! commands {
             program::LeaveSample => (), "leave_sample", Writes[Everything];
             program::OpenLink => (), "open_link", Reads[];
             program::ExportAll => program::Exported, "export_all", Reads[];
-            // what was changed
             changes::ListChanges => changes::Changes, "list_changes", Reads[Inbox, Program, Accounts, Personas, Posts, Media, Queues, Snippets, Comments, Ideas, Entries, Documents];
             changes::Undo => (), "undo", Writes[Inbox, Program, Accounts, Personas, Posts, Jobs, Media, Queues, Snippets, Comments, Ideas, Entries, Documents];
-            // the vault
             vault::CreateVault => vault::RecoveryKey, "create_vault", Writes[Vault];
             vault::RenewRecoveryKey => vault::RecoveryKey, "renew_recovery_key", Writes[Vault];
             vault::ProtectVault => vault::Protected, "protect_vault", Writes[Vault];
@@ -34,7 +31,6 @@ macro_rules! commands {
             at_rest::DecryptWorkspace => at_rest::Encryption, "decrypt_workspace", Writes[Vault];
             at_rest::GetEncryption => at_rest::Encryption, "get_encryption", Reads[Vault];
             vault::ReplaceVault => vault::RecoveryKey, "replace_vault", Writes[Vault, Accounts, Team];
-            // accounts
             accounts::ListAccounts => Vec<accounts::AccountView>, "list_accounts", Reads[Accounts];
             accounts::ConnectWithPassword => accounts::Connected, "connect_with_password", Writes[Accounts];
             accounts::AddByHand => accounts::Connected, "add_by_hand", Writes[Accounts];
@@ -55,7 +51,6 @@ macro_rules! commands {
             remote_scheduling::AbandonRemoteCopy => (), "abandon_remote_copy", Writes[Posts, Jobs];
             accounts::PreviewAccountRemoval => accounts::AccountRemoval, "preview_account_removal", Reads[Accounts];
             accounts::RemoveAccount => program::Saved, "remove_account", Writes[Accounts, Personas, Jobs];
-            // networks
             network::ListNetworks => Vec<network::NetworkView>, "list_networks", Reads[Program, Vault, Accounts];
             network::SaveAppKeys => (), "save_app_keys", Writes[Accounts];
             network::ForgetAppKeys => (), "forget_app_keys", Writes[Accounts];
@@ -70,14 +65,12 @@ macro_rules! commands {
             media_host::ListUploads => Vec<media_host::UploadView>, "list_uploads", Reads[Uploads];
             network::GetPostCost => Vec<network::PostCost>, "get_post_cost", Reads[Posts, Accounts];
             network::ListCosts => Vec<network::MonthCost>, "list_costs", Reads[Program, Posts, Jobs, Accounts];
-            // alarms
             alarms::GetAlarms => alarms::Alarms, "get_alarms", Reads[Vault];
             alarms::SetAlarms => alarms::Alarms, "set_alarms", Writes[Vault];
             alarms::TestAlarms => (), "test_alarms", Writes[];
             alarms::GetPhonePosts => alarms::PhonePosts, "get_phone_posts", Reads[Vault];
             alarms::SetPhonePosts => alarms::PhonePosts, "set_phone_posts", Writes[Vault];
             alarms::SendToPhone => (), "send_to_phone", Writes[Vault];
-            // backups
             backup::GetBackupStatus => backup::BackupStatus, "get_backup_status", Reads[Backup, Program, Vault];
             backup::SetUpBackups => (), "set_up_backups", Writes[Backup];
             backup::TurnOffBackups => (), "turn_off_backups", Writes[Backup];
@@ -90,12 +83,10 @@ macro_rules! commands {
             backup::RestoreWorkspace => backup::BackupSnapshot, "restore_workspace", Writes[Everything];
             backup::CheckRestore => Vec<backup::RestoredDelivery>, "check_restore", Reads[Vault];
             backup::ConfirmRestore => Vec<backup::RestoredDelivery>, "confirm_restore", Writes[Everything];
-            // the audience, and what works
             inbox_insights::GetInboxInsights => inbox_insights::InboxInsights, "get_inbox_insights", Reads[Program, Inbox, Accounts, Personas, Team];
             insights::GetAudience => insights::AudienceInsights, "get_audience", Reads[Program, Metrics, Accounts, Personas, Documents];
             insights::ComparePlanFormats => Vec<insights::Estimate<String>>, "compare_plan_formats", Reads[Program, Metrics, Accounts, Personas, Documents];
             insights::GetBestTimes => insights::BestTimes, "get_best_times", Reads[Program, Metrics, Accounts, Personas, Documents];
-            // personas
             personas::ListPersonas => Vec<personas::PersonaView>, "list_personas", Reads[Personas, Accounts, Posts];
             personas::SavePersona => program::Saved, "save_persona", Writes[Personas, Accounts, Posts, Queues, Media, Documents];
             personas::ChoosePersona => (), "choose_persona", Writes[];
@@ -115,17 +106,14 @@ macro_rules! commands {
             owners::AssignPersona => program::Saved, "assign_persona", Writes[Media, Ideas, Entries, Documents, Trends, Listening];
             owners::ListShared => owners::SharedData, "list_shared", Reads[Personas, Accounts, Posts, Queues, Snippets, Media, Ideas, Entries, Documents];
             personas::DeletePersona => program::Saved, "delete_persona", Writes[Personas, Accounts, Posts, Queues, Media, Documents];
-            // news
             news::ListNews => Vec<news::NewsView>, "list_news", Reads[Documents, Personas];
             news::SaveNews => news::NewsSaved, "save_news", Writes[Documents, Posts, Media];
             news::DeleteNews => news::NewsDeleted, "delete_news", Writes[Documents, Posts];
-            // questions
             questions::ListQuestions => questions::Questions, "list_questions", Reads[Documents, Personas];
             questions::AnswerQuestion => questions::Answer, "answer_question", Writes[Documents, Posts, Media];
             questions::SkipQuestion => program::Saved, "skip_question", Writes[Documents];
             questions::CopyQuestions => String, "copy_questions", Writes[Documents];
             questions::ImportAnswers => Vec<questions::Answer>, "import_answers", Writes[Documents, Posts, Media];
-            // dates
             dates::GetDates => dates::Dates, "get_dates", Reads[Documents, Personas];
             dates::ListCountries => Vec<(String, String)>, "list_countries", Reads[Program];
             dates::SetCountry => program::Saved, "set_country", Writes[Documents];
@@ -134,7 +122,6 @@ macro_rules! commands {
             dates::RefreshCalendar => dates::CalendarView, "refresh_calendar", Writes[Documents];
             dates::DeleteCalendar => dates::CalendarSaved, "delete_calendar", Writes[Documents];
             dates::TickEvent => program::Saved, "tick_event", Writes[Documents];
-            // facts
             facts::ListFacts => Vec<facts::FactView>, "list_facts", Reads[Documents];
             facts::GetFact => facts::FactView, "get_fact", Reads[Documents];
             facts::SaveFact => facts::FactSaved, "save_fact", Writes[Documents];
@@ -144,7 +131,6 @@ macro_rules! commands {
             facts::CheckFacts => facts::FactCheck, "check_facts", Reads[Documents];
             facts::ListOutdatedPosts => Vec<facts::OutdatedPost>, "list_outdated_posts", Reads[Documents, Posts, Personas];
             upcoming_check::CheckUpcomingPosts => upcoming_check::UpcomingCheck, "check_upcoming_posts", Reads[Documents, Posts, Personas];
-            // audiences and voices
             campaigns::ListCampaigns => campaigns::Campaigns, "list_campaigns", Reads[Documents];
             campaigns::SaveCampaign => campaigns::CampaignSaved, "save_campaign", Writes[Documents];
             campaigns::DeleteCampaign => program::Saved, "delete_campaign", Writes[Documents];
@@ -154,7 +140,6 @@ macro_rules! commands {
             audiences::DeleteAudience => program::Saved, "delete_audience", Writes[Documents];
             audiences::GetVoice => domain::document::voice::Voice, "get_voice", Reads[Documents];
             audiences::SaveVoice => program::Saved, "save_voice", Writes[Documents];
-            // the assistant
             assistant::SuggestText => assistant::Suggestions, "suggest_text", Writes[];
             assistant::PreviewPrompt => String, "preview_prompt", Reads[];
             assistant::WatchModelJob => Option<assistant::Progress>, "watch_model_job", Reads[];
@@ -203,7 +188,6 @@ macro_rules! commands {
             models::SetLocalOnly => program::Saved, "set_local_only", Writes[Documents];
             models::ListSentPrompts => Vec<models::SentPrompt>, "list_sent_prompts", Reads[Assistant];
             models::ClearSentPrompts => (), "clear_sent_prompts", Writes[Assistant];
-            // posts
             posts::GetToday => posts::Today, "get_today", Reads[Program, Vault, Posts, Jobs, Accounts, Personas, Comments];
             overdue::ListOverdue => overdue::Overdue, "list_overdue", Reads[Program, Vault, Posts, Jobs, Accounts, Personas, Team];
             upcoming::GetUpcoming => upcoming::Upcoming, "get_upcoming", Reads[Program, Posts, Jobs, Accounts];
@@ -255,14 +239,12 @@ macro_rules! commands {
             transfers::CancelTransfer => (), "cancel_transfer", Writes[];
             import::PreviewImport => import::ImportPreview, "preview_import", Reads[Accounts];
             import::ImportPosts => import::Imported, "import_posts", Writes[Posts, Jobs, Media];
-            // analytics
             analytics::GetInsights => analytics::Insights, "get_insights", Reads[Program, Metrics, Accounts, Personas, Posts, Documents];
             analytics::GetPostMetrics => analytics::PostMetrics, "get_post_metrics", Reads[Program, Metrics, Jobs];
             analytics::FindExternalPosts => Vec<analytics::ExternalPost>, "find_external_posts", Reads[Metrics, Accounts];
             analytics::CollectMetrics => analytics::Collected, "collect_metrics", Writes[Metrics];
             analytics::GetCollection => Vec<analytics::Collection>, "get_collection", Reads[Program, Metrics, Accounts, Jobs];
             analytics::SetCollection => (), "set_collection", Writes[Metrics];
-            // reports, and figures from files
             metrics_import::ImportMetrics => metrics_import::MetricsImported, "import_metrics", Writes[];
             metrics_import::ListMetricsImports => Vec<metrics_import::MetricsImport>, "list_metrics_imports", Reads[Metrics];
             metrics_import::UndoMetricsImport => metrics_import::MetricsImportUndone, "undo_metrics_import", Writes[Metrics];
@@ -283,7 +265,6 @@ macro_rules! commands {
             reports::ListReportPresets => reports::ReportPresets, "list_report_presets", Reads[Documents];
             reports::SaveReportPreset => reports::ReportPresetSaved, "save_report_preset", Writes[Documents];
             reports::DeleteReportPreset => program::Saved, "delete_report_preset", Writes[Documents];
-            // services
             service_channels::ListServices => Vec<service_channels::ServiceView>, "list_services", Reads[];
             service_posts::PreviewServiceImport => service_import::ServiceImportPreview, "preview_service_import", Writes[];
             service_posts::ImportFromService => service_import::ImportedFromService, "import_from_service", Writes[Posts, Media];
@@ -292,28 +273,23 @@ macro_rules! commands {
             plugin_accounts::ConnectPlugin => plugin_accounts::PluginFlow, "connect_plugin", Writes[Accounts, Personas];
             service_channels::ConnectService => Vec<accounts::Connected>, "connect_service", Writes[Accounts, Personas, Posts, Jobs];
             services::SwitchToManual => accounts::Connected, "switch_to_manual", Writes[Accounts, Posts, Jobs];
-            // series
             series::ListSeries => Vec<series::SeriesView>, "list_series", Reads[Posts, Jobs];
             series::PreviewSeries => series::SeriesPreview, "preview_series", Reads[];
             series::RepeatPost => series::SeriesWritten, "repeat_post", Writes[Posts, Jobs];
             series::EditSeries => series::SeriesWritten, "edit_series", Writes[Posts, Jobs];
             series::StopSeries => series::SeriesStopped, "stop_series", Writes[Posts, Jobs];
-            // queues
             queues::ListQueues => Vec<domain::queue::Queue>, "list_queues", Reads[Queues];
             queues::SaveQueue => queues::QueueSaved, "save_queue", Writes[Queues];
             queues::DeleteQueue => program::Saved, "delete_queue", Writes[Queues];
             queues::NextSlots => Vec<queues::FreeSlot>, "next_slots", Reads[Posts, Queues];
             queues::QueuePost => queues::Queued, "queue_post", Writes[Posts, Jobs];
             queues::QueuePosts => many::PostsChanged, "queue_posts", Writes[Posts, Jobs];
-            // comments
             comments::ListComments => Vec<comments::CommentView>, "list_comments", Reads[Comments];
             comments::AddComment => comments::CommentAdded, "add_comment", Writes[Comments];
             comments::EditComment => program::Saved, "edit_comment", Writes[Comments];
             comments::DeleteComment => program::Saved, "delete_comment", Writes[Comments];
             comments::ResolveComment => program::Saved, "resolve_comment", Writes[Comments];
-            // emoji: their names are in the language of the settings
             emoji::FindEmoji => Vec<emoji::EmojiView>, "find_emoji", Reads[Program];
-            // automations
             bursts::ListReplyBursts => Vec<bursts::ReplyBurst>, "list_reply_bursts", Reads[Inbox, Jobs];
             bursts::DismissReplyBurst => (), "dismiss_reply_burst", Writes[Inbox];
             automations::ListAutomations => automations::Automations, "list_automations", Reads[Documents, Personas, Accounts, Queues, Posts, Assistant, Program];
@@ -333,7 +309,6 @@ macro_rules! commands {
             automations::ImportAutomation => automations::AutomationSaved, "import_automation", Writes[Documents];
             automations::CreateAutomationWebhook => automations::WebhookUrl, "create_automation_webhook", Writes[];
             automations::GetAutomationInbox => automations::Inbox, "get_automation_inbox", Reads[Documents, Posts, Jobs, Personas, Accounts, Queues, Assistant, Program];
-            // replies
             replies::ReplyToConversation => replies::Replied, "reply_to_conversation", Writes[Inbox, Posts, Jobs];
             replies::DecideReply => (), "decide_reply", Writes[Inbox, Posts, Jobs];
             replies::ListReplies => replies::ReplyList, "list_replies", Reads[Inbox, Posts, Jobs];
@@ -343,7 +318,6 @@ macro_rules! commands {
             replies::CheckReply => replies::ReplyCount, "check_reply", Reads[];
             replies::DraftReply => assistant::Suggestions, "draft_reply", Writes[];
             replies::ActOnMessage => (), "act_on_message", Writes[Inbox];
-            // snippets
             language::DetectLanguage => language::DetectedLanguage, "detect_language", Reads[Program];
             cards::ReadCard => domain::post::Card, "read_card", Writes[];
             contacts::ListContacts => contacts::Contacts, "list_contacts", Reads[Documents];
@@ -355,10 +329,8 @@ macro_rules! commands {
             snippets::SaveSnippet => snippets::SnippetSaved, "save_snippet", Writes[Snippets];
             snippets::DeleteSnippet => program::Saved, "delete_snippet", Writes[Snippets];
             snippets::DraftTemplate => posts::Written, "draft_template", Writes[Posts];
-            // entries of the calendar
             entries::SaveEntry => entries::EntrySaved, "save_entry", Writes[Entries];
             entries::DeleteEntry => program::Saved, "delete_entry", Writes[Entries];
-            // ideas
             ideas::GetIdeas => ideas::IdeaBoard, "get_ideas", Reads[Ideas, Posts, Documents];
             ideas::SaveIdea => ideas::IdeaSaved, "save_idea", Writes[Ideas];
             ideas::MoveIdea => program::Saved, "move_idea", Writes[Ideas];
@@ -369,7 +341,6 @@ macro_rules! commands {
             ideas::SaveColumn => program::Saved, "save_column", Writes[Ideas];
             ideas::MoveColumn => program::Saved, "move_column", Writes[Ideas];
             ideas::DeleteColumn => program::Saved, "delete_column", Writes[Ideas];
-            // saved searches and competitors
             listening::ListSearches => Vec<listening::SearchView>, "list_searches", Reads[Program, Accounts, Documents, Listening];
             listening::SaveSearch => listening::SearchSaved, "save_search", Writes[Documents];
             listening::DeleteSearch => program::Saved, "delete_search", Writes[Documents];
@@ -378,7 +349,6 @@ macro_rules! commands {
             listening::DeleteCompetitor => program::Saved, "delete_competitor", Writes[Documents];
             listening::CollectCompetitors => listening::Comparison, "collect_competitors", Writes[Listening];
             listening::CompareCompetitors => listening::Comparison, "compare_competitors", Reads[Program, Accounts, Documents, Metrics, Listening];
-            // plug-ins
             plugins::ListPlugins => plugins::Plugins, "list_plugins", Reads[Program, Plugins, Documents];
             plugins::InstallPlugin => plugins::PluginInstalled, "install_plugin", Writes[Plugins, Documents, Accounts, Jobs];
             plugins::RemovePlugin => (), "remove_plugin", Writes[Plugins, Documents, Accounts, Jobs];
@@ -388,7 +358,6 @@ macro_rules! commands {
             plugins::AddCatalogue => plugins::CatalogueView, "add_catalogue", Writes[Plugins];
             plugins::RemoveCatalogue => (), "remove_catalogue", Writes[Plugins];
             plugins::RefreshCatalogues => plugins::Plugins, "refresh_catalogues", Writes[Plugins];
-            // trends and recommendations
             trends::ListTrends => trends::Trends, "list_trends", Reads[Program, Documents, Trends];
             trends::SaveTrendSource => trends::TrendSourceSaved, "save_trend_source", Writes[Documents];
             trends::DeleteTrendSource => program::Saved, "delete_trend_source", Writes[Documents];
@@ -401,7 +370,6 @@ macro_rules! commands {
             recommendations::ListRecommendations => recommendations::Recommendations, "list_recommendations", Reads[Program, Accounts, Personas, Posts, Jobs, Queues, Ideas, Documents, Trends, Metrics];
             recommendations::FollowRecommendation => posts::Written, "follow_recommendation", Writes[Posts, Ideas, Trends, Documents, Media];
             recommendations::DismissRecommendation => (), "dismiss_recommendation", Writes[Trends];
-            // the library
             library::ListMedia => library::MediaList, "list_media", Reads[Media, Posts];
             library::GetMedia => library::MediaView, "get_media", Reads[Media, Posts];
             library::ReadMedia => library::MediaRead, "read_media", Writes[];
@@ -469,7 +437,6 @@ macro_rules! commands {
             library::FileMedia => program::Saved, "file_media", Writes[Media];
             library::ShareMedia => library::PublicAddress, "share_media", Writes[Team];
             library::DeleteMedia => library::MediaDeleted, "delete_media", Writes[Media];
-            // teams
             teams::GetTeams => teams::Teams, "get_teams", Reads[Team];
             teams::StartTeamSignIn => accounts::ConnectFlow, "start_team_sign_in", Writes[];
             teams::TeamSignInProgress => teams::TeamSignIn, "team_sign_in_progress", Reads[Team];
@@ -514,7 +481,6 @@ macro_rules! commands {
             teams::Attend => (), "attend", Writes[];
             teams::ListPresent => Vec<teams::Present>, "list_present", Reads[Presence, Team];
             teams::SettleMerge => posts::Written, "settle_merge", Writes[Posts];
-            // approval
             approvals::ListChains => approvals::Chains, "list_chains", Reads[Team];
             approvals::SaveChain => approvals::ChainSaved, "save_chain", Writes[Team, Posts];
             approvals::DeleteChain => program::Saved, "delete_chain", Writes[Team, Posts];
@@ -525,7 +491,6 @@ macro_rules! commands {
             approvals::WithdrawReview => posts::Written, "withdraw_review", Writes[Posts];
             approvals::GoAway => program::Saved, "go_away", Writes[Team, Posts];
             approvals::ComeBack => program::Saved, "come_back", Writes[Team, Posts];
-            // single sign-on
             sso::GetSingleSignOn => sso::SingleSignOn, "get_single_sign_on", Reads[Team];
             sso::ListIdentityProviders => Vec<sso::IdentityProvider>, "list_identity_providers", Reads[Team];
             sso::SaveIdentityProvider => sso::IdentityProvider, "save_identity_provider", Writes[Team];
@@ -542,7 +507,6 @@ macro_rules! commands {
             scim::RevokeScimToken => (), "revoke_scim_token", Writes[Team];
             scim::SetScimRoles => scim::Scim, "set_scim_roles", Writes[Team];
             sso::NameMember => (), "name_member", Writes[Team, Program];
-            // privacy
             privacy::ExportMyData => privacy::DataExported, "export_my_data", Reads[];
             privacy::DeleteMyAccount => (), "delete_my_account", Writes[Everything];
             privacy::ProveFactorAt => (), "prove_factor_at", Reads[];
@@ -552,7 +516,6 @@ macro_rules! commands {
             privacy::ExportOrganisation => privacy::DataExported, "export_organisation", Reads[];
             privacy::DeleteOrganisation => privacy::Privacy, "delete_organisation", Writes[Team];
             privacy::KeepOrganisation => privacy::Privacy, "keep_organisation", Writes[Team];
-            // API tokens and webhooks
             api::ListApiTokens => Vec<api::ApiToken>, "list_api_tokens", Reads[Team];
             api::CreateApiToken => api::ApiTokenCreated, "create_api_token", Writes[Team];
             api::RevokeApiToken => (), "revoke_api_token", Writes[Team];
@@ -568,7 +531,6 @@ macro_rules! commands {
             api::TestWebhook => (), "test_webhook", Writes[Team];
             api::ListWebhookDeliveries => Vec<api::WebhookDelivery>, "list_webhook_deliveries", Reads[Team];
             api::RetryWebhookDelivery => (), "retry_webhook_delivery", Writes[Team];
-            // guests and audit
             plans::GetPlan => plans::PlanOverview, "get_plan", Reads[Team];
             plans::GetSubscription => plans::KnownSubscription, "get_subscription", Reads[Team, Posts];
             plans::PreviewPlanChange => plans::PlanPreview, "preview_plan_change", Reads[Team];
@@ -590,7 +552,6 @@ macro_rules! commands {
             guests::RevokeGuestLink => (), "revoke_guest_link", Writes[Team];
             guests::ListAudit => guests::AuditPage, "list_audit", Reads[Team, Posts];
             guests::ExportAudit => guests::ExportedAudit, "export_audit", Reads[Team];
-            // the inbox
             inbox::CollectInbox => inbox::InboxCollected, "collect_inbox", Writes[Inbox];
             inbox::ListInboxAccounts => Vec<inbox::InboxAccount>, "list_inbox_accounts", Reads[Inbox, Accounts, Program];
             inbox::SetInboxAccount => (), "set_inbox_account", Writes[Inbox];
@@ -604,7 +565,6 @@ macro_rules! commands {
             inbox::SetInboxSettings => inbox::InboxSettings, "set_inbox_settings", Writes[Inbox];
             inbox::AttendConversation => (), "attend_conversation", Writes[];
             inbox::ListConversationViewers => Vec<inbox::Viewer>, "list_conversation_viewers", Reads[Presence];
-            // publishing
             publishing::GetJobLog => publishing::JobLog, "get_job_log", Reads[Jobs];
             publishing::DecideJob => publishing::JobDecided, "decide_job", Writes[Posts, Jobs];
             publishing::SaveImages => publishing::SavedImages, "save_images", Reads[Media];
