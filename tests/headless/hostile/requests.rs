@@ -214,20 +214,7 @@ impl Scene {
             ("list_persona_summaries", json!({ "for_persona": null })),
             ("get_headline_font", json!({ "persona": NOBODY })),
             ("save_headline_font", json!({ "persona": NOBODY, "family": "T" })),
-            ("find_website_fonts", json!({ "url": "" })),
             ("get_persona_brand", json!({ "persona": NOBODY })),
-            (
-                "read_website",
-                json!({ "url": "", "text": "T", "persona": NOBODY, "add": [], "skip_images": true, "job": 1 }),
-            ),
-            (
-                "accept_website",
-                json!({ "proposal": { "persona": NOBODY, "name": "N" }, "pages": [{ "url": "U", "lines": [1] }],
-                    "unread": [{ "url": "U", "reason": "not_chosen" }] }),
-            ),
-            ("get_website", json!({ "persona": NOBODY })),
-            ("refresh_website", json!({ "persona": NOBODY, "add": [], "job": 1 })),
-            ("propose_persona", json!({ "url": "", "text": "T", "persona": NOBODY, "job": 1 })),
             (
                 "accept_persona",
                 json!({ "proposal": { "persona": NOBODY, "key": "K", "name": "N", "description": "D", "language": "en", "colours": ["#112233"],

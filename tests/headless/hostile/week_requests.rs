@@ -1,4 +1,4 @@
-//! A valid request for each command that plans a week.
+//! A valid request for each command that reads a website or plans a week.
 
 use serde_json::{Value, json};
 
@@ -6,6 +6,19 @@ use super::NOBODY;
 
 pub(super) fn all() -> Vec<(&'static str, Value)> {
     vec![
+        ("find_website_fonts", json!({ "url": "" })),
+        (
+            "read_website",
+            json!({ "url": "", "text": "T", "persona": NOBODY, "add": [], "skip_images": true, "job": 1 }),
+        ),
+        (
+            "accept_website",
+            json!({ "proposal": { "persona": NOBODY, "name": "N" }, "pages": [{ "url": "U", "lines": [1] }],
+                    "unread": [{ "url": "U", "reason": "not_chosen" }] }),
+        ),
+        ("get_website", json!({ "persona": NOBODY })),
+        ("refresh_website", json!({ "persona": NOBODY, "add": [], "job": 1 })),
+        ("propose_persona", json!({ "url": "", "text": "T", "persona": NOBODY, "job": 1 })),
         ("plan_week", json!({ "persona": NOBODY, "outline_only": true })),
         ("accept_planned_post", json!({ "persona": NOBODY, "text": "T", "model": "M", "idea": NOBODY })),
         ("draft_week", json!({ "persona": NOBODY, "accounts": [NOBODY], "from": "2030-01-07", "write_only": false })),
