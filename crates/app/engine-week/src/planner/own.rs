@@ -149,6 +149,15 @@ fn opening(answer: &str) -> Option<&str> {
     Some(starts.take_while(|start| start.chars().count() <= ON_CARD_MAX).last().unwrap_or(first))
 }
 
+/// News has no title, so its first sentence is the headline. `None` if that is too long for one.
+fn news_card(text: &str) -> Option<Fields> {
+    let (first, rest) = text.split_at_checked(meaning::sentences(text).first()?.end)?;
+    let mut fields = Fields::from([("headline".to_owned(), first.trim().to_owned())]);
+    let below = opening(rest.trim()).filter(|below| below.chars().count() <= ON_CARD_MAX);
+    fields.extend(below.map(|below| ("text".to_owned(), below.to_owned())));
+    (first.chars().count() <= TITLE_MAX).then_some(fields)
+}
+
 impl OwnWords {
     fn topic(&self) -> Topic {
         let title = if self.title.trim().is_empty() {
@@ -194,6 +203,10 @@ impl Planner {
         let answer = topic.source.text.split("\n\n").nth(1).filter(|_| is_answer);
         if let Some(answer) = answer.and_then(opening) {
             slide.fields = Fields::from([("headline".to_owned(), headline), ("answer".to_owned(), answer.to_owned())]);
+        }
+        let is_news = topic.reason == self.call.engine.texts().questions.news_origin();
+        if let Some(fields) = news_card(&topic.source.text).filter(|_| is_news) {
+            slide.fields = fields;
         }
         slide.fields.values_mut().for_each(|words| words.retain(is_drawable));
         slide.fields
