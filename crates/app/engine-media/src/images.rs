@@ -38,7 +38,12 @@ pub fn store(folder: &Folder, taken: &Taken) -> Result<(), ApiError> {
 }
 
 pub fn write(folder: &Folder, path: &Path, bytes: &[u8]) -> Result<(), ApiError> {
-    folder.files.write(path, bytes).map_err(|error| storage_io(&error))
+    let written = match folder.files.write(path, bytes) {
+        // turning encryption on or off deletes unfinished files, and may have taken this one
+        Err(error) if error.kind() == io::ErrorKind::NotFound => folder.files.write(path, bytes),
+        written => written,
+    };
+    written.map_err(|error| storage_io(&error))
 }
 
 /// Opens a stored file, to read it without holding it in memory.
