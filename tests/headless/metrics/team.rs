@@ -55,6 +55,7 @@ fn figures_follow_personas(server: &TeamServer) {
     let grant = |persona: &Value| {
         ada.ask("change_member", json!({ "person": person, "role": "creator", "personas": { "only": [persona] } }));
         ada.settles();
+        ben.settles();
     };
     grant(&careers);
     assert_eq!(texts(&posts(&ben)), ["Made elsewhere"], "the account's own figures, and not the other persona's post");
@@ -62,8 +63,6 @@ fn figures_follow_personas(server: &TeamServer) {
     assert_eq!(posts(&ben), json!([]));
     assert!(ben.ask("get_insights", json!({}))["totals"]["followers"].is_null());
     grant(&shop);
-    // the account left with its personas, and has to arrive again
-    ben.settles();
     assert_eq!(texts(&posts(&ben)), ["Rye is back.", "Made elsewhere"]);
 }
 
