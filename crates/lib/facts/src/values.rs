@@ -66,7 +66,8 @@ fn add_short_days(text: &str, words: &[Word], values: &mut Vec<Fact>) {
         let Some(next) = words.iter().skip(at + 1).find(|next| !next.is(Class::Conjunction)) else { break };
         let position = values.partition_point(|found| found.span.end <= word.span.start);
         let leads = values.get(position).filter(|found| found.span.start == next.span.start);
-        let (short, gap) = (slice(text, word.span.clone()), slice(text, word.span.end..next.span.start));
+        let short = slice(text, word.span.clone());
+        let gap = slice(text, word.span.end..next.span.start);
         let starts_hours = at == 0
             && (leads.is_some_and(|found| found.value.kind() == Kind::Time) || next.is(Class::Close))
             && !gap.contains(',');
