@@ -93,7 +93,8 @@ fn accept(session: &Session, toaster: &Toaster) {
     let request = state.acceptance(proposal, toaster.texts.website.text());
     let (session, toaster) = (session.clone(), toaster.clone());
     spawn_local(async move {
-        let (t, name) = (toaster.texts.website, request.proposal.name.clone());
+        let t = toaster.texts.website;
+        let name = request.proposal.name.clone();
         match call(request).await {
             Ok(accepted) => {
                 // before the week is drawn

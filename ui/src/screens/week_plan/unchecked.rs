@@ -36,7 +36,9 @@ pub fn Unchecked(props: &Props) -> Html {
             (answer.clone(), is_open.setter(), importing.clone(), toaster.clone());
         Callback::from(move |_: MouseEvent| {
             let command = ImportSecondReading { persona, text: (*answer).clone() };
-            let (answer, is_open, toaster) = (answer.setter(), is_open.clone(), toaster.clone());
+            let answer = answer.setter();
+            let is_open = is_open.clone();
+            let toaster = toaster.clone();
             importing.try_spawn(async move {
                 let done = call(command).await?;
                 toaster.done_in_steps(t.read(done.read.len(), done.doubtful.len()), &done.undo);

@@ -37,7 +37,8 @@ pub struct Props {
 pub fn Warning(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = texts.plan_warnings;
-    let (post, warning) = (props.post, &props.warning);
+    let post = props.post;
+    let warning = &props.warning;
     let fixing = use_action();
     let words = warning.words.clone().unwrap_or_default();
     let confirm = {
