@@ -89,7 +89,7 @@ fn source(fact: &Fact) -> Source<'_> {
 
 impl Indexed {
     fn new(facts: Vec<Typed<Fact>>, events: Events, business: String) -> Self {
-        let news = CurrentNews::among(&facts).of_business(&business);
+        let news = CurrentNews::among(&facts, &business);
         let sources = facts.iter().map(|fact| match news.words_of(fact.id) {
             Some(text) => Source { text, ..Source::default() },
             None => source(&fact.text),

@@ -35,30 +35,23 @@ pub(super) fn drop_expired(facts: &mut Vec<Typed<Fact>>, today: Date) {
 }
 
 impl CurrentNews {
-    /// Takes all news out of `facts`, and keeps what holds `today`.
-    pub fn take(facts: &mut Vec<Typed<Fact>>, today: Date) -> Self {
+    /// Takes all news out of `facts`, and keeps what holds `today`. The [`business_name`] tells a closure from that of a part.
+    pub fn take(facts: &mut Vec<Typed<Fact>>, today: Date, business: &str) -> Self {
         drop_expired(facts, today);
-        let news = Self::among(facts);
+        let news = Self::among(facts, business);
         facts.retain(|fact| !news.has(fact.id));
         news
     }
 
-    pub(super) fn among(facts: &[Typed<Fact>]) -> Self {
+    pub(super) fn among(facts: &[Typed<Fact>], business: &str) -> Self {
         let mut marked: Vec<_> = facts.iter().filter_map(|fact| Some((fact, News::of(&fact.text.text)?))).collect();
         marked.sort_by_key(|(fact, news)| (news.written, fact.created_at, fact.id));
         let item = |(fact, news): (&Typed<Fact>, News)| Item {
             id: fact.id,
             title: fact.text.title.clone(),
-            reading: Reading::new(news),
+            reading: Reading::of_business(news, business),
         };
         Self(marked.into_iter().map(item).collect())
-    }
-
-    /// Reads it again with the business's name, which tells a closure from that of a part.
-    #[must_use]
-    pub fn of_business(self, name: &str) -> Self {
-        let named = |item: Item| Item { reading: Reading::of_business(item.reading.news, name), ..item };
-        Self(self.0.into_iter().map(named).collect())
     }
 
     pub(super) fn all_hold_on(&self, day: Date) -> bool {

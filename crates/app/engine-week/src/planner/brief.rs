@@ -17,7 +17,7 @@ use domain::job::plus;
 use domain::post::Card;
 use engine_assistant::ai::model::is_local_only;
 use engine_assistant::ai::{bad_request, voice, writer};
-use engine_assistant::facts::news::CurrentNews;
+use engine_assistant::facts::news::{CurrentNews, business_name};
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
 use jiff::ToSpan as _;
@@ -180,7 +180,7 @@ impl Planner {
         let (engine, mut sources) = (&*self.call.engine, Vec::new());
         if let Some(persona) = self.call.persona() {
             let mut facts = engine_assistant::facts::stored(engine, persona).await?;
-            let news = CurrentNews::take(&mut facts, today);
+            let news = CurrentNews::take(&mut facts, today, &business_name(engine, persona).await?);
             facts.retain(|fact| fact.text.kind != FactKind::Avoid);
             facts.sort_by_key(|fact| (fact.created_at, fact.id));
             for fact in facts {

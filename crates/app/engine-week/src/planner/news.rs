@@ -98,7 +98,7 @@ async fn list_news(call: &Call, command: ListNews) -> Result<Vec<NewsView>, ApiE
     let mut facts = engine_assistant::facts::stored(&call.engine, persona).await?;
     let today = today(&call.engine);
     let business = business_name(&call.engine, persona).await?;
-    let news = blocking(move || CurrentNews::take(&mut facts, today).of_business(&business)).await?;
+    let news = blocking(move || CurrentNews::take(&mut facts, today, &business)).await?;
     Ok(news.0.into_iter().map(|item| view(item.id, item.reading)).collect())
 }
 

@@ -10,7 +10,7 @@ use domain::id::PersonaId;
 use domain::shown;
 use engine_assistant::ai::conversation::Conversation;
 use engine_assistant::ai::model::{Model, is_local_only};
-use engine_assistant::facts::news::CurrentNews;
+use engine_assistant::facts::news::{CurrentNews, business_name};
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
@@ -76,8 +76,10 @@ async fn request(engine: &Engine, persona: PersonaId) -> Result<Option<(String, 
     let drafts = readings(engine, &entries).await?;
     let today = engine.time_zone().to_datetime(engine.now()).date();
     let mut facts = engine_assistant::facts::stored(engine, persona).await?;
+    let business = business_name(engine, persona).await?;
     blocking(move || {
-        let news = CurrentNews::take(&mut facts, today).0.into_iter().map(|item| item.reading.source(item.title));
+        let current = CurrentNews::take(&mut facts, today, &business);
+        let news = current.0.into_iter().map(|item| item.reading.source(item.title));
         let others = facts.into_iter().map(|fact| Source::new(brief::of_fact(fact), today, (None, None)));
         let sources: Vec<Source> = others.chain(news).collect();
         Some((second_reading::request(&drafts, &sources), drafts.len()))

@@ -173,7 +173,7 @@ impl Planner {
         let business = business_name(engine, persona).await?;
         let find = move || {
             // news has a draft of its own
-            let news = CurrentNews::take(&mut stored, today).of_business(&business);
+            let news = CurrentNews::take(&mut stored, today, &business);
             let standing = Standing::of(stored.iter().map(|fact| fact.text.text.as_str()), &language, today);
             stored.retain(|fact| language_of(&fact.text.text).is_none_or(|found| found == language));
             let texts = stored.iter().map(|Typed { id, text: fact, updated_at, .. }| {
