@@ -156,6 +156,8 @@ fn photos_take_the_captions_opening_and_a_script_that_cannot_work_is_refused_at_
     gate.open();
     until_idle(folder.path());
     assert_eq!((until_ended(&app), stored(&app, &post)), (json!({ "is": "cancelled" }), before));
+    let cancelled = ask(&app, "list_reel_renders", json!({}));
+    assert_eq!(cancelled[0]["script"]["scenes"], json!([]));
     assert_eq!(files_in(&folder.path().join("profile/media")), files);
     ada::schedule(&app, post.as_str().unwrap(), 3_600).unwrap();
     is_refused(&app, "make_reel", json!({ "post": post }), "Only a draft");

@@ -59,6 +59,7 @@ pub struct ReelRender {
     pub persona: Option<PersonaId>,
     /// The week's plan asked for it.
     pub planned: bool,
+    /// Empty once the render is cancelled. A failed one keeps it for another try, until `cancel_reel` takes it off the list.
     pub script: ReelScript,
     /// As in `get_reel`, if the script was proposed.
     pub left_out: Vec<String>,

@@ -83,13 +83,18 @@ async fn get_reel(call: &Call, command: GetReel) -> Result<ReelView, ApiError> {
 async fn list_reel_renders(call: &Call, _: ListReelRenders) -> Result<Vec<ReelRender>, ApiError> {
     let mut renders = wishes::all_renders(&call.engine).await?;
     renders.retain(|render| call.persona().is_none_or(|persona| render.persona == Some(persona)));
-    // the stored Reel may have changed since, as when a name is erased
     for render in &mut renders {
-        if let RenderState::Done { video, .. } | RenderState::PostChanged { video } = render.state {
-            let stored = call.engine.document::<Reel>(Reel::id_of(video)).await?;
-            render.script = stored.map(|reel| reel.text.script).unwrap_or_default();
-            render.left_out.clear();
-        }
+        let stored = match render.state {
+            // their words are stored nowhere else
+            RenderState::Rendering { .. } | RenderState::Failed { .. } => continue,
+            // the Reel may have changed since, as when a name is erased
+            RenderState::Done { video, .. } | RenderState::PostChanged { video } => {
+                call.engine.document::<Reel>(Reel::id_of(video)).await?
+            }
+            RenderState::Cancelled => None,
+        };
+        render.script = stored.map(|reel| reel.text.script).unwrap_or_default();
+        render.left_out.clear();
     }
     Ok(renders)
 }
