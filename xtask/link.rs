@@ -23,7 +23,8 @@ pub fn choose_options() {
 /// Links and runs an empty program. Running matters: some linkers accept an option that glibc before 2.36 can't load.
 fn runs_with(option: &str) -> Option<bool> {
     let folder = PathBuf::from(env::var_os("OUT_DIR")?);
-    let (source, program) = (folder.join("probe.rs"), folder.join("probe"));
+    let source = folder.join("probe.rs");
+    let program = folder.join("probe");
     std::fs::write(&source, "fn main() {}").ok()?;
     let flags = env::var("CARGO_ENCODED_RUSTFLAGS").unwrap_or_default();
     let mut rustc = Command::new(env::var_os("RUSTC")?);

@@ -44,7 +44,11 @@ pub fn measure(program: &Path, sendoff: &Path, folder: &Path) -> Result<()> {
     window.find("//*[@id='sentence-0']").click();
     std::thread::sleep(AT_REST);
     row("  a keystroke in the editor, to its repaint", &page::keystrokes(&window, KEYSTROKES).busy.both(), "");
-    let script = concat!(include_str!("correcting.js"), "corrections(arguments[0]).then(arguments[1])");
+    let script = concat!(
+        include_str!("frames.js"),
+        include_str!("correcting.js"),
+        "corrections({ pause, watchSilence }, arguments[0]).then(arguments[1])"
+    );
     let silences = page::times(&window.script_until_done(script, &[json!(ROUNDS)]), "silences");
     row("  longest silence of the window until it is saved", &silences.both(), "< 50");
     window.kill();

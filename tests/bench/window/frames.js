@@ -10,3 +10,17 @@ const task = () => new Promise((go) => {
 })
 const ask = async (command, body = {}) =>
   JSON.parse(new TextDecoder().decode(await window.__TAURI_INTERNALS__.invoke(command, { body, caller: 1 })))
+/** Returns a function that stops watching, and gives the longest time in which no timer could run. */
+function watchSilence() {
+  let last = performance.now()
+  let longest = 0
+  const timer = setInterval(() => {
+    const now = performance.now()
+    longest = Math.max(longest, now - last)
+    last = now
+  })
+  return () => {
+    clearInterval(timer)
+    return longest
+  }
+}

@@ -61,7 +61,7 @@ pub fn growth(window: &Window, words: &[&str], post: &Value) -> Vec<(String, Tim
 pub fn planned_week(window: &Window, rounds: u32) -> [Times; 2] {
     let script = concat!(
         with_frames!("week.js"),
-        "plannedWeek({ pause, beat, task }, arguments[0]).catch((error) => ({ error: String(error) })).then(arguments[1])"
+        "plannedWeek({ pause, beat, task, watchSilence }, arguments[0]).catch((error) => ({ error: String(error) })).then(arguments[1])"
     );
     let answer = window.script_until_done(script, &[json!(rounds)]);
     [times(&answer, "opened"), times(&answer, "silences")]

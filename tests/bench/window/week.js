@@ -4,7 +4,7 @@ const TILES = 7
 const PATIENCE_MS = 10000
 const SETTLE_MS = 500
 
-/** @typedef {{ pause: (ms: number) => Promise<void>, beat: () => Promise<number>, task: () => Promise<void> }} Frames */
+/** @typedef {{ pause: (ms: number) => Promise<void>, beat: () => Promise<number>, task: () => Promise<void>, watchSilence: () => () => number }} Frames */
 
 /**
  * From the change of the route to the end of the first frame that has `count` such elements.
@@ -24,21 +24,6 @@ async function visit(frames, hash, selector, count) {
   return performance.now() - begun
 }
 
-/** Returns a function that stops watching, and gives the longest time in which no timer could run. */
-function watchSilence() {
-  let last = performance.now()
-  let longest = 0
-  const timer = setInterval(() => {
-    const now = performance.now()
-    longest = Math.max(longest, now - last)
-    last = now
-  })
-  return () => {
-    clearInterval(timer)
-    return longest
-  }
-}
-
 /**
  * @param {Frames} frames
  * @param {number} rounds
@@ -50,7 +35,7 @@ async function plannedWeek(frames, rounds) {
   for (let round = 0; round < rounds; round++) {
     await visit(frames, '#/settings', '.bar h1', 1)
     await frames.pause(SETTLE_MS)
-    const longestSilence = watchSilence()
+    const longestSilence = frames.watchSilence()
     opened.push(await visit(frames, '#/calendar/plan', '.planned-post', TILES))
     // the pictures and the checks follow
     await frames.pause(SETTLE_MS)
