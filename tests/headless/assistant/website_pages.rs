@@ -236,3 +236,17 @@ fn a_bio_gives_its_owners_handle_and_nobody_elses() {
         assert_eq!(ask(&program, "read_website", json!({ "text": bio }))["handle"], handle, "{bio}");
     }
 }
+
+#[test]
+fn a_home_page_without_text_is_listed_as_unread() {
+    let (_folder, _, _, program) = ada::start();
+    let site = Site::empty();
+    site.put("/", 200, "<h1>Stone Wheel</h1><nav><a href=/about>About</a></nav>");
+    site.put("/about", 200, ABOUT);
+    assert_eq!(read(&program, &site)["unread"], json!([page(&site, "", "no_text")]));
+
+    // it is listed once, with the reason that helps
+    let head = "<meta name=description content='We mill rye and spelt between two stones.'>";
+    site.put("/", 200, format!("{head}<div id=root></div><script src=app.js></script>"));
+    assert_eq!(read(&program, &site)["unread"], json!([page(&site, "", "needs_javascript")]));
+}

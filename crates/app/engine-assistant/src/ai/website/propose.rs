@@ -179,7 +179,7 @@ fn describe(site: &Site, today: Date) -> Result<(Found, Vec<Url>), WebsiteProble
             shown.push(&page.text);
         } else if page.url != home.url && page.is_offer() {
             skipped.push(SkippedPage { url, problem: lacking(page) });
-        } else if page.url != home.url {
+        } else {
             passed_over.push(UnreadPage { url, reason: UnreadReason::NoText });
         }
     }
@@ -191,6 +191,7 @@ fn describe(site: &Site, today: Date) -> Result<(Found, Vec<Url>), WebsiteProble
         if !home.has_scripts || description.is_empty() {
             return Err(lacking(home));
         }
+        passed_over.retain(|page| page.url != home.url.as_str());
         skipped.insert(0, SkippedPage { url: home.url.to_string(), problem: WebsiteProblem::NeedsJavascript });
         shown.push(&description);
     }
