@@ -28,7 +28,7 @@ fn ben_deletes_a_published_post_restores_it_and_takes_it_down() {
     delete();
     window.button("Delete in Sendoff only").click();
     window.see("Post moved to the trash. It stays live on Bluesky.");
-    window.see("1 post published");
+    window.see("Your first post is out: “Rye is back”");
     assert_eq!(ben.posts().len(), 1);
 
     window.command("Show deleted posts");

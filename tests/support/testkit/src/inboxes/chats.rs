@@ -120,7 +120,12 @@ fn discord_message(mailbox: &Mailbox, entry: &Entry) -> Value {
         let post = json!({ "id": POST.to_string(), "channel_id": "11", "content": POST_TEXT, "author": user(true) });
         let parent = |id: u64| json!(mailbox.find(&id.to_string()).map(|parent| discord_message(mailbox, &parent)));
         message["message_reference"] = json!({ "message_id": entry.parent.unwrap_or(POST).to_string() });
-        message["referenced_message"] = entry.parent.map_or(post, parent);
+        let mut answered = entry.parent.map_or(post, parent);
+        // Discord embeds one level of a chain of replies
+        if let Some(fields) = answered.as_object_mut() {
+            fields.remove("referenced_message");
+        }
+        message["referenced_message"] = answered;
     } else {
         (message["type"], message["mentions"]) = (json!(0), json!([user(true)]));
         message["content"] = json!(format!("<@12> {}", entry.text));
