@@ -10,7 +10,7 @@ use testkit::{programs, until};
 
 use super::{Computer, PATIENCE, Rules as _};
 
-/// The figure in `docs/reference/performance.md`. It counts the whole `sendoff serve` process.
+/// It counts the whole `sendoff serve` process.
 #[test]
 #[ignore = "full suite"]
 fn a_hundred_idle_rules_use_under_one_percent_of_a_core() {

@@ -160,7 +160,7 @@ fn exported_files_hold_no_secret() {
     assert_eq!(file::import(r#"{"sendoff_recipe":2,"rule":7}"#), Err(file::BadRecipe::Newer));
 }
 
-/// The figure in `docs/reference/performance.md`. It includes preparing the items.
+/// The time includes preparing the items.
 #[test]
 fn a_dry_run_of_100_rules_over_10_000_items_takes_under_a_second() {
     let rules: Vec<Automation> = (0..100)
