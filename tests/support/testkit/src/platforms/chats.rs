@@ -66,7 +66,8 @@ pub(super) fn discord(state: &mut State, request: &Request, (method, path): Rout
             return Some(Response::new(413, json!({ "code": 40_005, "message": "Request entity too large" })));
         }
         ("POST", ["channels", "11", "threads"]) if is_forum && request.json()["name"].is_string() => {
-            json!({ "id": state.add(text(&request.json()["message"]["content"]), "", request.json(), true) })
+            let id = state.add(text(&request.json()["message"]["content"]), "", request.json(), true);
+            return Some(Response::new(201, json!({ "id": id })));
         }
         ("GET", ["guilds", "10", "threads", "active"]) => {
             json!({ "threads": state.list(false, |post| json!({ "id": post.id, "parent_id": "11", "owner_id": "12" })) })
