@@ -150,7 +150,7 @@ fn a_team_shares_its_searches_and_a_member_without_a_login_is_told() {
     ada.settles();
     let shared = until("Ben has the search", PATIENCE, || {
         ben.ask("sync_now", json!({}));
-        Some(search(&ben)).filter(Value::is_object)
+        ben.ask("run_searches", json!({})).get(0).cloned()
     });
     assert_says(&shared["problems"][0], "on this computer");
     assert_eq!(ben.call("delete_search", json!({ "search": shared["id"] })).unwrap_err().code, "rejected");
