@@ -12,8 +12,9 @@ use crate::ada::{self, LONG, Program};
 use crate::servers_or_skip;
 use crate::teams::{PATIENCE, bakery};
 
+/// Null while there is no saved search.
 fn search(program: &impl Program) -> Value {
-    ask(program, "run_searches", json!({}))[0].take()
+    ask(program, "run_searches", json!({}))[0].clone()
 }
 
 fn competitors(program: &impl Program) -> Value {
@@ -150,7 +151,7 @@ fn a_team_shares_its_searches_and_a_member_without_a_login_is_told() {
     ada.settles();
     let shared = until("Ben has the search", PATIENCE, || {
         ben.ask("sync_now", json!({}));
-        ben.ask("run_searches", json!({})).get(0).cloned()
+        Some(search(&ben)).filter(Value::is_object)
     });
     assert_says(&shared["problems"][0], "on this computer");
     assert_eq!(ben.call("delete_search", json!({ "search": shared["id"] })).unwrap_err().code, "rejected");
