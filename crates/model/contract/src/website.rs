@@ -44,6 +44,9 @@ pub struct PersonaProposal {
     /// The page that was read first. Empty for a pasted text.
     pub url: String,
     pub name: String,
+    /// The name as Sendoff guessed it. If `name` is the same, a writer may correct it later.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub guessed_name: String,
     /// What the business does. It becomes a fact.
     pub description: String,
     /// A BCP 47 tag, such as `de` or `en-GB`.

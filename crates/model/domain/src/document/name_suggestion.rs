@@ -18,6 +18,9 @@ pub struct NameSuggestion {
     pub instead_of: String,
     /// The names that the user didn't want, oldest first.
     pub dismissed: Vec<String>,
+    /// The name that Sendoff guessed from a website or a text, if the user accepted it unchanged.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub guessed: Option<String>,
 }
 
 impl NameSuggestion {
@@ -26,6 +29,11 @@ impl NameSuggestion {
 
     pub fn id_of(persona: PersonaId) -> DocumentId {
         DocumentId::of("name_suggestion", persona.uuid())
+    }
+
+    /// Whether the persona's `current` name is only Sendoff's guess, which nobody typed or corrected.
+    pub fn is_guessed(&self, current: &str) -> bool {
+        self.guessed.as_deref() == Some(current)
     }
 
     /// The name that waits for an answer, if the persona is now called `current`.
@@ -43,6 +51,7 @@ impl Body for NameSuggestion {
         self.dismissed.drain(..self.dismissed.len().saturating_sub(Self::DISMISSED_MAX));
         field::text("name", &self.name, Persona::NAME_MAX)?;
         field::text("instead_of", &self.instead_of, Persona::NAME_MAX)?;
+        field::text("guessed", self.guessed.as_deref().unwrap_or_default(), Persona::NAME_MAX)?;
         for name in &self.dismissed {
             field::text("dismissed", name, Persona::NAME_MAX)?;
         }

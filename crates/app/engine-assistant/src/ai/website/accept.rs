@@ -9,6 +9,7 @@ use contract::website_pages::AcceptWebsite;
 use domain::document::audience::Audience;
 use domain::document::fact::{Fact, FactKind};
 use domain::document::headline_font::HeadlineFont;
+use domain::document::name_suggestion::NameSuggestion;
 use domain::document::persona_brand::PersonaBrand;
 use domain::document::persona_look::PersonaLook;
 use domain::document::website::{Website, WebsitePhoto};
@@ -78,6 +79,7 @@ async fn accept(
     let mut saving =
         Saving { call, proposal: &proposal, persona: persona_id(engine, &proposal).await?, undo: Vec::new() };
     let accounts = Box::pin(saving.persona()).await?;
+    Box::pin(saving.guessed_name()).await?;
     Box::pin(saving.description()).await?;
     Box::pin(saving.facts(pages, unread)).await?;
     Box::pin(saving.audience()).await?;
@@ -221,6 +223,16 @@ impl Saving<'_> {
             Some(_) => {}
         }
         Ok(accounts)
+    }
+
+    /// Remembers that nobody chose the name.
+    async fn guessed_name(&mut self) -> Result<(), ApiError> {
+        if self.proposal.name != self.proposal.guessed_name {
+            return Ok(());
+        }
+        let guessed = Some(self.proposal.name.clone());
+        let blank = NameSuggestion { persona: Some(self.persona), ..NameSuggestion::default() };
+        self.put(NameSuggestion::id_of(self.persona), blank, |old| NameSuggestion { guessed, ..old }).await
     }
 
     async fn description(&mut self) -> Result<(), ApiError> {

@@ -78,6 +78,7 @@ async fn propose(call: &Call, command: ReadWebsite) -> Result<Found, ApiError> {
     if let Some(handle) = handle.filter(|_| proposed.proposal.name.is_empty()) {
         proposed.proposal.name = feeds::one_line(handle, Persona::NAME_MAX);
     }
+    proposed.proposal.guessed_name.clone_from(&proposed.proposal.name);
     if handle.is_some() {
         proposed.profiles = profiles::of_links(links::typed(&command.url).as_slice(), "");
     }
@@ -306,6 +307,7 @@ fn slots(queues: &[Queue], persona: Option<&Persona>, proposal: &PersonaProposal
 async fn keep_choices(engine: &Engine, proposal: &mut PersonaProposal, persona: &Persona) -> Result<(), ApiError> {
     proposal.persona = Some(persona.id);
     proposal.name.clone_from(&persona.text.name);
+    proposal.guessed_name.clear();
     if let Some(brand) = engine.document::<PersonaBrand>(PersonaBrand::id_of(persona.id)).await? {
         proposal.logo = proposal.logo.take().filter(|_| brand.text.logo.is_none());
         if !brand.text.colours.is_empty() {
