@@ -30,6 +30,7 @@ pub mod captions;
 pub mod clearance;
 pub mod clip;
 pub mod comment;
+pub mod days;
 #[cfg(apply)]
 mod dependents;
 pub mod document;

@@ -3,6 +3,7 @@
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
+use super::news::Item;
 use super::{Body, FieldError, Problem, field};
 use crate::id::{DocumentId, PersonaId};
 use crate::scope::Scope;
@@ -32,6 +33,9 @@ pub struct Fact {
     pub source: String,
     /// Values that edits replaced, newest first. They help to recognise outdated posts.
     pub replaced: Vec<ReplacedValue>,
+    /// Set if it is the owner's news. Read it with [`News::of`](super::news::News::of).
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub item: Option<Item>,
 }
 
 /// A value that a subject had until an edit replaced it.
@@ -113,6 +117,7 @@ impl Body for Fact {
             title: field::required("title", &self.title, Self::TITLE_MAX)?,
             source: field::text("source", &self.source, Self::SOURCE_MAX)?,
             replaced: self.replaced.into_iter().take_while(fits).collect(),
+            item: self.item.map(Item::checked).transpose()?,
         })
     }
 

@@ -58,6 +58,9 @@ pub struct Topic {
     pub needs_writing: bool,
     pub idea: Option<IdeaId>,
     pub campaign: Option<DocumentId>,
+    /// The fact of the owner's item that it tells of.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub item: Option<DocumentId>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Serialize, Deserialize)]
