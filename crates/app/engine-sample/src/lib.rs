@@ -392,6 +392,7 @@ impl Story {
             link_tags: item.voice.link_tags(),
             audience: audiences::of(item.voice),
             labels: metrics::label(item).into_iter().collect(),
+            days: domain::days::Days::ALL,
             reply_to: None,
             edit_of: None,
             original: None,

@@ -46,6 +46,7 @@ impl ContentHash {
             mentions,
             labels,
             audience,
+            days,
             assisted_by,
             edit_of,
             original: _,
@@ -85,6 +86,12 @@ impl ContentHash {
         if let Some(audience) = audience {
             writer.bytes(b"audience");
             writer.bytes(audience.uuid().as_bytes());
+        }
+        for (name, day) in [("from", days.from), ("until", days.until)] {
+            if let Some(day) = day {
+                writer.bytes(name.as_bytes());
+                writer.bytes(day.to_string().as_bytes());
+            }
         }
         for (model, accepted) in assisted_by {
             writer.bytes(b"model");

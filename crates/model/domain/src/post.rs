@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::account::Account;
 use crate::approval::Review;
+use crate::days::Days;
 use crate::document::contact::Contact;
 use crate::hash::ContentHash;
 use crate::id::{AccountId, DocumentId, MediaId, PersonId, PersonaId, PostId};
@@ -265,6 +266,9 @@ pub struct Draft {
     /// The audience that it is written for; never published.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub audience: Option<DocumentId>,
+    /// The days on which it is true, in the zone of its time; never published. It can't go out on any other day.
+    #[serde(default, skip_serializing_if = "Days::is_all")]
+    pub days: Days,
     /// The AI models that helped, each with the number of its suggestions that were accepted; never published.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub assisted_by: BTreeMap<String, u32>,
@@ -339,6 +343,7 @@ impl Draft {
             mentions,
             labels: _,
             audience: _,
+            days: _,
             assisted_by: _,
             original: _,
             edit_of,

@@ -63,6 +63,7 @@ pub(crate) fn draft_keeping(replacements: Replacements, base: &Draft, mine: &Dra
         mentions: crate::mentions::merge(&base.mentions, &mine.mentions, &theirs.mentions),
         labels: labels(&base.labels, &mine.labels, &theirs.labels),
         audience: merge.one(&base.audience, &mine.audience, &theirs.audience),
+        days: merge.one(&base.days, &mine.days, &theirs.days),
         assisted_by: models(&base.assisted_by, &mine.assisted_by, &theirs.assisted_by),
         reply_to: theirs.reply_to.clone(),
         edit_of: theirs.edit_of.clone(),
@@ -158,6 +159,7 @@ pub fn holds(draft: &Draft, side: &Draft) -> bool {
         && side.short_links.0.iter().all(|(long, short)| draft.short_links.0.get(long) == Some(short))
         && side.mentions.iter().all(|contact| draft.mentions.contains(contact))
         && side.audience == draft.audience
+        && side.days == draft.days
         && side.labels.is_subset(&draft.labels)
         && cards(side).all(|card| cards(draft).any(|other| other == card))
         && side.images().is_subset(&draft.images())

@@ -75,6 +75,7 @@ fn fields(draft: &Draft, names: &Names, t: &ComposeTexts) -> Vec<Field> {
         mentions,
         labels,
         audience: _,
+        days: _,
         assisted_by: _,
         edit_of: _,
         original: _,
