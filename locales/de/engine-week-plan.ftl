@@ -69,7 +69,7 @@ answer-no-room =
        *[other] { $count } Beiträge wurden nicht hinzugefügt, weil kein Platz frei ist. Fügen Sie einer Warteschlange Zeiten hinzu und fügen Sie die Antwort erneut ein.
     }
 answer-photo-unused = Ein Foto, das für „{ $title }“ gewählt wurde, ließ sich nicht verwenden. Prüfen Sie das Bild des Beitrags.
-answer-photo-added = „{ $title }“ hatte kein Foto, daher hat Sendoff eines von Ihren ergänzt. Prüfen Sie, ob Foto und Alt-Text passen.
+answer-renamed = Ihr Unternehmen heißt jetzt „{ $name }“. Sendoff hatte „{ $guess }“ vermutet.
 reason-piece = Ein Punkt aus einem längeren Beitrag.
 piece-from = Aus „{ $title }“
 piece-one-source = Geben Sie einen Link, einen Text, eine Datei oder ein Video an.

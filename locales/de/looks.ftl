@@ -51,6 +51,9 @@ redraw-skipped =
        *[other] { $count } Beiträge wurden übersprungen.
     }
 name-differs = Heißt Ihr Unternehmen „{ $suggested }“? Auf Ihren Karten steht „{ $current }“.
+name-replaced = Ihr Unternehmen heißt jetzt „{ $name }“. Sendoff hatte „{ $guess }“ vermutet.
+restore-name = Rückgängig
+keep-new-name = Diesen Namen behalten
 use-name = Diesen Namen verwenden
 keep-name = Bisherigen Namen behalten
 renamed = In „{ $name }“ umbenannt.

@@ -93,8 +93,8 @@ answer-no-room =
     }
 # $title (String)
 answer-photo-unused = A photo that was chosen for “{ $title }” couldn’t be used. Check the post’s picture.
-# $title (String)
-answer-photo-added = “{ $title }” had no photo, so Sendoff added one of yours. Check that the photo and its alt text fit.
+# $name (String), $guess (String)
+answer-renamed = Your business is now called “{ $name }”. Sendoff had guessed “{ $guess }”.
 reason-piece = It’s one point of a longer piece.
 # $title (String)
 piece-from = From “{ $title }”

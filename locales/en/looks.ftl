@@ -70,6 +70,10 @@ redraw-skipped =
 
 # $suggested (String), $current (String)
 name-differs = Is your business called “{ $suggested }”? Your cards say “{ $current }”.
+# $name (String), $guess (String)
+name-replaced = Your business is now called “{ $name }”. Sendoff had guessed “{ $guess }”.
+restore-name = Undo
+keep-new-name = Keep this name
 use-name = Use this name
 keep-name = Keep the current name
 # $name (String)

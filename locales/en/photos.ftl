@@ -50,6 +50,9 @@ blurred = Blurred
 similar = Similar
 unused = Not used
 set-aside = Set aside
+# $count (Number)
+aside-count = Photos set aside: { $count }
+use-anyway = Use anyway
 bring-back = Bring back
 put-first = Put first
 own-group = Use for a separate post

@@ -69,7 +69,6 @@ answer-no-room =
        *[other] No se añadieron { $count } publicaciones porque no hay horarios libres. Añade horarios a una cola y vuelve a pegar la respuesta.
     }
 answer-photo-unused = No se pudo usar una foto elegida para «{ $title }». Revisa la imagen de la publicación.
-answer-photo-added = «{ $title }» no tenía foto, así que Sendoff añadió una de las tuyas. Comprueba que la foto y su texto alternativo encajan.
 reason-piece = Es un punto de un texto más largo.
 piece-from = De «{ $title }»
 piece-one-source = Indica un enlace, un texto, un archivo o un vídeo.

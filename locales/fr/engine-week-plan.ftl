@@ -69,7 +69,6 @@ answer-no-room =
        *[other] { $count } posts n’ont pas été ajoutés, faute de créneau libre. Ajoutez des horaires à une file d’attente et recollez la réponse.
     }
 answer-photo-unused = Une photo choisie pour « { $title } » n’a pas pu être utilisée. Vérifiez l’image du post.
-answer-photo-added = « { $title } » n’avait pas de photo, Sendoff a donc ajouté l’une des vôtres. Vérifiez que la photo et son texte alternatif conviennent.
 reason-piece = C’est un point d’un contenu plus long.
 piece-from = Extrait de « { $title } »
 piece-one-source = Indiquez un lien, un texte, un fichier ou une vidéo.

@@ -69,7 +69,6 @@ answer-no-room =
        *[other] { $count } posts não foram adicionados porque não há horário livre. Adicione horários a uma fila e cole a resposta de novo.
     }
 answer-photo-unused = Não foi possível usar uma foto escolhida para “{ $title }”. Confira a imagem do post.
-answer-photo-added = “{ $title }” não tinha foto, então o Sendoff adicionou uma das suas. Confira se a foto e o texto alternativo combinam.
 reason-piece = É um ponto de um conteúdo mais longo.
 piece-from = De “{ $title }”
 piece-one-source = Informe um link, um texto, um arquivo ou um vídeo.

@@ -100,6 +100,7 @@ pub(super) fn all() -> Vec<(&'static str, Value)> {
         ("list_plan_feedback", json!({ "persona": NOBODY })),
         ("explain_discard", json!({ "post": NOBODY, "reason": "untrue" })),
         ("get_suggested_name", json!({ "persona": NOBODY })),
+        ("get_replaced_name", json!({ "persona": NOBODY })),
         ("answer_suggested_name", json!({ "persona": NOBODY, "accept": false })),
     ]
 }

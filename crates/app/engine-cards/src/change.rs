@@ -194,7 +194,7 @@ async fn fitted(
     }
     let unfit = |_| bad_field("photo", "One of this post’s networks can’t take this photo. Choose another one.");
     let Some(plan) = fit::plan(photo, &rules).map_err(unfit)? else { return Ok(photo.id) };
-    let fitted = call.run(FitPhoto { media: photo.id, fit: plan.fit }).await?;
+    let fitted = call.run(FitPhoto { media: photo.id, fit: plan.fit, subject: None }).await?;
     swap.undo.extend(fitted.undo);
     Ok(fitted.media.id)
 }

@@ -2,7 +2,7 @@
 
 use domain::id::{DocumentId, MediaId, PersonaId, PostId};
 use domain::image_cards::Fields;
-use domain::looks::{Design, Layout, Look};
+use domain::looks::{Design, Layout, Look, Subject};
 use domain::media::{Fit, Size};
 use serde::{Deserialize, Serialize};
 
@@ -216,7 +216,14 @@ pub struct GetSuggestedName {
     pub persona: PersonaId,
 }
 
-/// Renames the persona as `get_suggested_name` says, or dismisses that name for good. Its cards stay as they are until `redraw_cards`.
+/// The name that Sendoff had guessed, if a week's writer has replaced it and the user hasn't answered that. Otherwise `null`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct GetReplacedName {
+    pub persona: PersonaId,
+}
+
+/// Accepts the writer's name for the persona, or dismisses it for good and restores a replaced one. Its cards stay as they are until `redraw_cards`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AnswerSuggestedName {
@@ -231,4 +238,7 @@ pub struct AnswerSuggestedName {
 pub struct FitPhoto {
     pub media: MediaId,
     pub fit: Fit,
+    /// By default Sendoff looks for it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub subject: Option<Subject>,
 }

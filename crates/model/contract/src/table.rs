@@ -184,6 +184,7 @@ macro_rules! commands {
             plan_feedback::ListPlanFeedback => Vec<plan_feedback::FeedbackView>, "list_plan_feedback", Reads[Posts, Documents, Metrics];
             plan_feedback::ExplainDiscard => program::Saved, "explain_discard", Writes[Documents];
             looks::GetSuggestedName => Option<String>, "get_suggested_name", Reads[Documents, Personas];
+            looks::GetReplacedName => Option<String>, "get_replaced_name", Reads[Documents, Personas];
             looks::AnswerSuggestedName => program::Saved, "answer_suggested_name", Writes[Personas, Accounts, Posts, Queues, Media, Documents];
             assistant::CheckVoice => assistant::VoiceCheck, "check_voice", Reads[Documents];
             ask::AskAssistant => ask::ChatTurn, "ask_assistant", Writes[Assistant];

@@ -4,6 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::document::{FieldError, Problem, field};
+use crate::id::MediaId;
 use crate::image_cards::{Align, Scheme, Style, Typeface};
 
 /// A photo that is fewer pixels wide would be blurred at a card's width.
@@ -96,6 +97,30 @@ impl Framing {
 
     fn is_valid(self) -> bool {
         (Self::ZOOM_MIN..=Self::ZOOM_MAX).contains(&self.zoom) && self.x.max(self.y) <= Self::POSITION_MAX
+    }
+}
+
+/// Where a photo's subject is, in per cent from its top left corner. Automatic crops keep it whole.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Subject {
+    /// It is ignored for any other photo.
+    pub photo: MediaId,
+    pub left: u8,
+    pub top: u8,
+    pub right: u8,
+    pub bottom: u8,
+}
+
+impl Subject {
+    /// A narrower box is a point, or was meant in another unit.
+    const SIDE_MIN: u8 = 3;
+
+    /// Its left, top, right and bottom from 0 to 1, if it is a box within this photo.
+    pub fn within(self, photo: MediaId) -> Option<[f32; 4]> {
+        let is_span = |from: u8, to: u8| to <= 100 && to.saturating_sub(from) >= Self::SIDE_MIN;
+        let is_box = self.photo == photo && is_span(self.left, self.right) && is_span(self.top, self.bottom);
+        is_box.then(|| [self.left, self.top, self.right, self.bottom].map(|edge| f32::from(edge) / 100.0))
     }
 }
 

@@ -58,7 +58,7 @@ pub fn make(making: Making, sheet: Rc<Sheet>, edit: Callback<Edit>, known: Callb
             if !is_wanted() {
                 break;
             }
-            match call(FitPhoto { media, fit }).await {
+            match call(FitPhoto { media, fit, subject: None }).await {
                 // nothing stays of what nobody waits for
                 Ok(fitted) if !is_wanted() => {
                     if let Some(undo) = fitted.undo {

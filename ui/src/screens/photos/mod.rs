@@ -108,7 +108,7 @@ pub struct Props {
 #[component]
 pub fn Photos(&Props { persona }: &Props) -> Html {
     let texts = use_texts();
-    let groups = use_query(ListPhotoGroups { persona: Some(persona) });
+    let groups = use_query(ListPhotoGroups { persona: Some(persona), described: false });
     let count = use_state_eq(|| PAGE);
     let (toaster, last) = (use_toaster(), use_state_eq(|| None::<Change>));
     let ondone = {
@@ -221,7 +221,7 @@ pub struct WaitingProps {
 #[component]
 pub fn WaitingPhotos(props: &WaitingProps) -> Html {
     let (t, persona) = (use_texts().photos, Some(props.persona));
-    let groups = use_query(ListPhotoGroups { persona });
+    let groups = use_query(ListPhotoGroups { persona, described: false });
     let folder = use_query(GetPhotoFolder { persona });
     let folder = folder.data.as_deref().and_then(Option::as_ref);
     let (tone, text, label) = match groups.data.map_or(0, |groups| groups.len()) {

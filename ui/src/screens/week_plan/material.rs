@@ -107,7 +107,7 @@ pub fn use_new_photos(persona: PersonaId) -> Uploading {
 /// The photos that were added just now, and the undescribed ones among `unused`.
 #[hook]
 fn use_waiting_photos(persona: PersonaId, unused: Vec<MediaId>) -> Html {
-    let groups = use_query(ListPhotoGroups { persona: Some(persona) }).data;
+    let groups = use_query(ListPhotoGroups { persona: Some(persona), described: false }).data;
     let earlier = use_mut_ref(|| None::<Vec<MediaId>>);
     let mut photos = Vec::new();
     if let Some(groups) = groups {

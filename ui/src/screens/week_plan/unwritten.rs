@@ -86,7 +86,7 @@ pub fn Unwritten(props: &Props) -> Html {
         props.onfill.reform(move |()| is_describing.set(false))
     };
     let has_waiting_photos =
-        use_query(ListPhotoGroups { persona: Some(persona) }).data.is_some_and(|all| !all.is_empty());
+        use_query(ListPhotoGroups { persona: Some(persona), described: false }).data.is_some_and(|all| !all.is_empty());
     let lacks_website = use_query(GetWebsite { persona }).data.is_some_and(|website| website.is_none());
     let fill = after_saving(props.onfill.clone());
     // a bio is too little for the rules, and they can't see what a photo shows

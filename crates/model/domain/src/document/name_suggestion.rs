@@ -36,6 +36,12 @@ impl NameSuggestion {
         self.guessed.as_deref() == Some(current)
     }
 
+    /// The guess that a writer's name replaced, until the user has answered that.
+    pub fn replaced(&self, current: &str) -> Option<&str> {
+        let is_open = self.name == current && self.is_guessed(&self.instead_of) && self.dismissed.is_empty();
+        is_open.then_some(self.instead_of.as_str())
+    }
+
     /// The name that waits for an answer, if the persona is now called `current`.
     pub fn unanswered(&self, current: &str) -> Option<&str> {
         let is_open = !self.name.is_empty() && self.instead_of == current && !self.dismissed.contains(&self.name);

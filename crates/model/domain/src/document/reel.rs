@@ -10,7 +10,7 @@ use super::{Body, FieldError, Problem, field};
 use crate::hash::ContentHash;
 use crate::id::{AccountId, DocumentId, MediaId, PersonaId, PostId};
 use crate::image_cards::Slide;
-use crate::looks::{Design, Look};
+use crate::looks::{Design, Look, Subject};
 use crate::post::{Content, Draft, Image};
 use crate::scope::Scope;
 use crate::team::Right;
@@ -23,6 +23,9 @@ pub struct ReelScript {
     pub scenes: Vec<ReelScene>,
     pub closing: ClosingCard,
     pub sound: ReelSound,
+    /// At most one for each photo. By default Sendoff looks for it.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub subjects: Vec<Subject>,
 }
 
 /// A photo or a trimmed clip, with one line of text.
@@ -117,10 +120,16 @@ impl ReelScript {
         if self.scenes.len() > Self::SCENES_MAX {
             return Err(FieldError::new("scenes", Problem::TooMany { limit: Self::SCENES_MAX }));
         }
+        let photos: BTreeSet<MediaId> = self.footage().collect();
+        let subjects = photos.into_iter().filter_map(|photo| self.subject_of(photo)).collect();
         let scenes = self.scenes.into_iter().map(ReelScene::checked).collect::<Result<_, _>>()?;
         let line = one_line("line", &self.closing.line)?;
         let detail = one_line("detail", &self.closing.detail)?;
-        Ok(Self { scenes, closing: ClosingCard { line, detail, ..self.closing }, sound: self.sound })
+        Ok(Self { scenes, closing: ClosingCard { line, detail, ..self.closing }, sound: self.sound, subjects })
+    }
+
+    pub fn subject_of(&self, photo: MediaId) -> Option<Subject> {
+        self.subjects.iter().copied().find(|subject| subject.within(photo).is_some())
     }
 
     /// Every text that it shows, in order.

@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::document::{FieldError, Problem, field};
 use crate::id::MediaId;
+use crate::looks::Subject;
 pub use carousel::{Source, slide_limit};
 pub use place::{Spot, persona_for, sizes_for, sizes_for_slide};
 pub use size::CardSize;
@@ -29,6 +30,9 @@ pub struct Slide {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub photo: Option<MediaId>,
     pub focus: Focus,
+    /// By default Sendoff looks for it. A `focus` on an edge and a design's framing come first.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub subject: Option<Subject>,
 }
 
 /// The part of the photo that every size keeps.
@@ -112,7 +116,13 @@ impl Slide {
                 fields.insert(id, text);
             }
         }
-        Ok(Self { template, fields, ..self })
+        let subject = self.subject.filter(|_| self.subject_box().is_some());
+        Ok(Self { template, fields, subject, ..self })
+    }
+
+    /// As [`Subject::within`] its photo.
+    pub fn subject_box(&self) -> Option<[f32; 4]> {
+        self.subject?.within(self.photo?)
     }
 
     /// Whether a field that its template requires is missing. A carousel's point may be only a headline.

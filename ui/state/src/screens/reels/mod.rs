@@ -35,7 +35,7 @@ pub struct Editor(pub ReelScript);
 
 impl Editor {
     fn apply(&mut self, change: Change) -> Option<()> {
-        let ReelScript { scenes, closing, sound } = &mut self.0;
+        let ReelScript { scenes, closing, sound, .. } = &mut self.0;
         match change {
             Change::Line(index, line) => scenes.get_mut(index)?.line = line,
             Change::Footage(index, media) => {
