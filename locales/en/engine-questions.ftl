@@ -14,3 +14,12 @@ news-fact = News until { $day }
 # $day (String)
 news-fact-from = News from { $day }
 news-bad-day = Choose a last day between today and a year from now.
+news-review = Review
+news-bad-days = Choose days that aren’t over and lie within the next year, with the first day before the last.
+news-is-instruction = An instruction is never published. Change its kind first.
+news-which-days = Which days does this mean?
+# $question (String)
+news-waits = It waits for your answer: { $question }
+# $words (String)
+news-quotes-instruction = It repeats your instruction “{ $words }”, which isn’t meant for customers.
+news-not-permitted = The notes stay unread, because your role can’t change this persona’s facts.

@@ -1,10 +1,18 @@
-//! The owner's news: a fact that outranks the others until its last day.
+//! The owner's notes, and the items that a writer reads in them. An item for customers is news: a fact that outranks the others
+//! until its last day. Notes and instructions are private.
 
+use std::collections::BTreeSet;
+
+use domain::days::Days;
+use domain::document::news::Kind;
+pub use domain::document::news::{Question, ReadBy};
+use domain::document::owner_note::OwnerNote;
 use domain::id::{DocumentId, PersonaId, PostId};
+use domain::queue::Day;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-/// A persona's news that still holds, oldest first. Expired news stays in `list_facts`, and is no longer used.
+/// A persona's news that still holds, oldest first, without reviews. Expired news stays in `list_facts`, and is no longer used.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ListNews {
@@ -25,6 +33,9 @@ pub struct NewsView {
     pub until: Date,
     /// The days on which it was understood to say that the business is closed.
     pub closed: Vec<Date>,
+    /// Its days are unclear, and its posts wait until `correct_item` gives them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub question: Option<Question>,
 }
 
 /// Adds news, such as a deal or a closure, or corrects it. It outranks the other facts until its last day, and gets a planned draft.
@@ -33,7 +44,7 @@ pub struct NewsView {
 pub struct SaveNews {
     /// May be left out if there is only one, or with `news`.
     pub persona: Option<PersonaId>,
-    /// The news to correct. Its draft is replaced, unless somebody has touched it.
+    /// The news to correct. Its posts follow, as with `correct_item`.
     pub news: Option<DocumentId>,
     /// Up to 1,000 characters. A correction may leave it out. A new text about separate periods, such as an offer and a later
     /// closure, becomes several pieces of news unless it has `until`. The reply shows the first, and its undo covers all.
@@ -69,4 +80,180 @@ pub struct NewsDeleted {
     pub remaining: Option<PostId>,
     /// To take it all back, pass each to `undo`, in this order.
     pub undo: Vec<u64>,
+}
+
+/// Stores anything that the owner wants to tell: news, a review or an instruction. It is private, and makes no draft.
+///
+/// The week's writer splits it into items. The same text on the same day adds nothing.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct AddNote {
+    /// May be left out if there is only one.
+    pub persona: Option<PersonaId>,
+    /// Up to 4,000 characters.
+    pub text: String,
+}
+
+impl AddNote {
+    pub const TEXT_MAX: usize = OwnerNote::TEXT_MAX;
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NoteAdded {
+    pub note: OpenNote,
+    pub undo: Option<u64>,
+}
+
+/// A persona's notes with words that are in no item, and its items that aren't over. Both are oldest first.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ListNotes {
+    /// May be left out if there is only one.
+    pub persona: Option<PersonaId>,
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NotesAndItems {
+    pub notes: Vec<OpenNote>,
+    pub items: Vec<ItemView>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OpenNote {
+    pub id: DocumentId,
+    /// As it was typed. Once it is read, only the words that are in no item.
+    pub text: String,
+    pub written: Date,
+    /// A writer has read it, and isn't asked again.
+    pub is_read: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ItemKind {
+    Offer,
+    /// The business is closed, or has other hours.
+    Closure,
+    Event,
+    News,
+    /// A customer's words.
+    Review,
+    /// It is meant for the writer, and never published.
+    Instruction,
+}
+
+impl ItemKind {
+    pub const ALL: [Self; 6] = [Self::Offer, Self::Closure, Self::Event, Self::News, Self::Review, Self::Instruction];
+
+    /// `None` for an instruction.
+    pub const fn for_customers(self) -> Option<Kind> {
+        match self {
+            Self::Offer => Some(Kind::Offer),
+            Self::Closure => Some(Kind::Closure),
+            Self::Event => Some(Kind::Event),
+            Self::News => Some(Kind::News),
+            Self::Review => Some(Kind::Review),
+            Self::Instruction => None,
+        }
+    }
+}
+
+impl From<Kind> for ItemKind {
+    fn from(kind: Kind) -> Self {
+        match kind {
+            Kind::Offer => Self::Offer,
+            Kind::Closure => Self::Closure,
+            Kind::Event => Self::Event,
+            Kind::News => Self::News,
+            Kind::Review => Self::Review,
+        }
+    }
+}
+
+/// One thing that the owner told.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ItemView {
+    pub id: DocumentId,
+    pub persona: PersonaId,
+    pub kind: ItemKind,
+    /// The owner's words.
+    pub text: String,
+    pub written: Date,
+    /// When it holds. Only a review or an instruction may lack a last day.
+    pub days: Days,
+    /// The days on which the business is closed.
+    pub closed: BTreeSet<Date>,
+    /// It is also closed on these weekdays, within `days`.
+    pub weekly: BTreeSet<Day>,
+    /// Its posts wait until `correct_item` gives its days.
+    pub question: Option<Question>,
+    pub read_by: ReadBy,
+    /// The note that it was read from.
+    pub note: Option<DocumentId>,
+    /// How many planned posts tell of it.
+    pub posts: usize,
+}
+
+/// The items that wait for an answer, of all personas or of the one that the call is for. Their `posts` aren't counted.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ListItemQuestions {}
+
+/// Corrects an item and its posts, and adds no post. What is left out stays, and no writer changes the item afterwards.
+///
+/// Drafts in the owner's words are rewritten. Other posts get a replaced price, time or date, and the new days.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CorrectItem {
+    pub item: DocumentId,
+    /// A change to or from `instruction` gives the item another id.
+    #[serde(default)]
+    pub kind: Option<ItemKind>,
+    /// Up to 1,000 characters. If they name other days than before, the item's days follow, or it gets a question.
+    #[serde(default)]
+    pub text: Option<String>,
+    /// Also answers its question. Without a last day, it holds for seven days, unless it is a review or an instruction.
+    #[serde(default)]
+    pub days: Option<Days>,
+    /// By default, a closure's closed days follow its `days`.
+    #[serde(default)]
+    pub closed: Option<BTreeSet<Date>>,
+    #[serde(default)]
+    pub weekly: Option<BTreeSet<Day>>,
+}
+
+impl CorrectItem {
+    /// Changes nothing.
+    pub const fn of(item: DocumentId) -> Self {
+        Self { item, kind: None, text: None, days: None, closed: None, weekly: None }
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ItemCorrected {
+    pub item: ItemView,
+    /// Its posts that were changed.
+    pub corrected: Vec<PostId>,
+    /// Its posts that were scheduled, and now wait until somebody has looked at them.
+    pub stopped: Vec<PostId>,
+    /// To take it all back, pass each to `undo`, in this order.
+    pub undo: Vec<u64>,
+}
+
+/// Removes a note or an item, and an item's drafts unless somebody has touched them. A note's items stay.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DeleteNote {
+    /// A note or an item.
+    pub id: DocumentId,
+}
+
+/// Gives a note or an item a draft in the owner's own words, as `save_news` does. No writer replaces that draft.
+///
+/// A note becomes news, so it may have up to 1,000 characters. An instruction is refused.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PostAsTyped {
+    /// A note or an item.
+    pub id: DocumentId,
 }

@@ -116,8 +116,14 @@ macro_rules! commands {
             owners::ListShared => owners::SharedData, "list_shared", Reads[Personas, Accounts, Posts, Queues, Snippets, Media, Ideas, Entries, Documents];
             personas::DeletePersona => program::Saved, "delete_persona", Writes[Personas, Accounts, Posts, Queues, Media, Documents];
             news::ListNews => Vec<news::NewsView>, "list_news", Reads[Documents, Personas];
-            news::SaveNews => news::NewsSaved, "save_news", Writes[Documents, Posts, Media];
+            news::SaveNews => news::NewsSaved, "save_news", Writes[Documents, Posts, Jobs, Media];
             news::DeleteNews => news::NewsDeleted, "delete_news", Writes[Documents, Posts];
+            news::AddNote => news::NoteAdded, "add_note", Writes[Documents];
+            news::ListNotes => news::NotesAndItems, "list_notes", Reads[Documents, Posts, Personas];
+            news::ListItemQuestions => Vec<news::ItemView>, "list_item_questions", Reads[Documents, Personas];
+            news::CorrectItem => news::ItemCorrected, "correct_item", Writes[Documents, Posts, Jobs, Media];
+            news::DeleteNote => news::NewsDeleted, "delete_note", Writes[Documents, Posts];
+            news::PostAsTyped => news::NewsSaved, "post_as_typed", Writes[Documents, Posts, Media];
             questions::ListQuestions => questions::Questions, "list_questions", Reads[Documents, Personas];
             questions::AnswerQuestion => questions::Answer, "answer_question", Writes[Documents, Posts, Media];
             questions::SkipQuestion => program::Saved, "skip_question", Writes[Documents];

@@ -43,7 +43,7 @@ pub struct WeekBrief {
 
 /// Turns a writer's answer to `get_week_brief` into checked drafts with pictures. It schedules nothing, and a repeat adds nothing.
 ///
-/// A post replaces its slot's planned draft unless that was kept, edited or sent to a client. An answer without a whole post, or for another persona,
+/// A post replaces its slot's planned draft unless that was kept, edited or sent to a client. An answer without a whole post or item, or for another persona,
 /// is refused with a `message` in the user's language.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -66,6 +66,9 @@ impl ImportWeekPlan {
 pub struct WeekImported {
     /// The drafts that were added or replaced, by time.
     pub added: Vec<PostId>,
+    /// The items that it read in the owner's notes, as `list_notes` shows them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub items: Vec<DocumentId>,
     /// How many of the answer's posts were there already.
     pub unchanged: u32,
     /// The drafts that failed a check. `schedule_planned_drafts` leaves them until they are kept or edited.

@@ -125,6 +125,8 @@ types! {
     handed_out::HandedOut, "handed_out", Named;
     reel::Reel, "reel", Named;
     reel_choices::ReelChoices, "reel_choices", Named;
+    owner_note::OwnerNote, "owner_note", Named;
+    instruction::Instruction, "instruction", Named;
 }
 
 /// Implemented by the table of types.
