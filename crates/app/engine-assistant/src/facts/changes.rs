@@ -1,11 +1,9 @@
-//! Names the changes that may hold a post: a replaced value, a closure given by full dates, and a moved or cancelled event.
+//! Names the changes that may hold a post: a replaced value, a closed day, and a moved or cancelled event.
 
-use assistant::news::Reading;
 use dates::updates::moves;
 use domain::document::Typed;
 use domain::document::event_calendar::{CalendarEvent, EventCalendar, EventChange, EventTime};
 use domain::document::fact::{Fact, ReplacedValue};
-use domain::document::news::News;
 use domain::hash::ContentHash;
 use domain::outdated::FactChange;
 use jiff::Timestamp;
@@ -50,9 +48,8 @@ pub(super) fn recorded(
         |change: FactChange, at: Timestamp| Recorded { old: change.old, at: (at >= since).then_some(at), value: None };
     let mut all = Vec::new();
     for fact in facts {
-        if let Some(news) = News::of(&fact.text.text) {
-            let days = Reading::of_business(news, business).closed_dates;
-            all.extend(days.into_iter().map(|day| dated(of_closure(day), fact.updated_at)));
+        if let Some(news) = assistant::news::of(&fact.text, business) {
+            all.extend(news.item.closed.into_iter().map(|day| dated(of_closure(day), fact.updated_at)));
             continue;
         }
         all.extend(fact.text.replaced.iter().map(|ReplacedValue { subject, old, at, .. }| Recorded {

@@ -211,7 +211,7 @@ async fn in_deleted_sources(engine: &Engine, persona: PersonaId) -> Result<BTree
     let deleted: Vec<Document> = array(engine, DELETED_SOURCES, vec![persona.to_string().into()]).await?;
     let documents: Vec<_> = deleted.into_iter().map(|document| Document { deleted: false, ..document }).collect();
     let mut facts: Vec<Typed<Fact>> = documents.iter().filter_map(Document::read).collect();
-    facts.retain(|fact| News::of(&fact.text.text).is_none());
+    facts.retain(|fact| News::of(&fact.text).is_none());
     let calendars: Vec<Typed<EventCalendar>> = documents.iter().filter_map(Document::read).collect();
     Ok(recorded(&facts, &calendars, "", Timestamp::MIN).into_iter().map(|change| change.old).collect())
 }

@@ -31,7 +31,7 @@ pub async fn business_name(engine: &Engine, persona: PersonaId) -> Result<String
 
 /// Drops the news that is over by `today`.
 pub(super) fn drop_expired(facts: &mut Vec<Typed<Fact>>, today: Date) {
-    facts.retain(|fact| News::of(&fact.text.text).is_none_or(|news| news.holds_on(today)));
+    facts.retain(|fact| News::of(&fact.text).is_none_or(|news| news.holds_on(today)));
 }
 
 impl CurrentNews {
@@ -44,8 +44,9 @@ impl CurrentNews {
     }
 
     pub(super) fn among(facts: &[Typed<Fact>], business: &str) -> Self {
-        let mut marked: Vec<_> = facts.iter().filter_map(|fact| Some((fact, News::of(&fact.text.text)?))).collect();
-        marked.sort_by_key(|(fact, news)| (news.written, fact.created_at, fact.id));
+        let mut marked =
+            Vec::from_iter(facts.iter().filter_map(|fact| Some((fact, assistant::news::of(&fact.text, business)?))));
+        marked.sort_by_key(|(fact, news)| (news.item.written, fact.created_at, fact.id));
         let item = |(fact, news): (&Typed<Fact>, News)| Item {
             id: fact.id,
             title: fact.text.title.clone(),
@@ -62,7 +63,7 @@ impl CurrentNews {
         self.0.iter().any(|item| item.id == fact)
     }
 
-    /// A fact's text without the mark, whose dates are no statement.
+    /// The owner's words. Version 0.6 stored a line with dates above them, which is no statement.
     pub(super) fn words_of(&self, fact: DocumentId) -> Option<&str> {
         self.0.iter().find(|item| item.id == fact).map(|item| item.reading.news.text.as_str())
     }

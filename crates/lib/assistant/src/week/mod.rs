@@ -145,8 +145,8 @@ impl Source {
         Self { topic, stored, days, is_holiday: false, is_news: false, starts: None }
     }
 
-    pub(crate) fn news(topic: Topic, written: Date, starts: Option<Date>, until: Date) -> Self {
-        Self { is_news: true, starts, ..Self::new(topic, written, (None, Some(until))) }
+    pub(crate) fn news(topic: Topic, written: Date, starts: Option<Date>, until: Option<Date>) -> Self {
+        Self { is_news: true, starts, ..Self::new(topic, written, (None, until)) }
     }
 
     /// A holiday or a gift day that a post may lead up to.
