@@ -63,6 +63,7 @@ reason-not-running = Sendoff war beendet oder pausiert, oder der Computer war im
 reason-breaks-rules = Der Beitrag verstößt gegen eine Regel des Netzwerks: { $detail }
 reason-media-missing = Ein Bild des Beitrags fehlt auf diesem Computer.
 reason-on-hold = Er war angehalten, als seine Zeit kam.
+reason-outside-days = Er stimmt an dem Tag nicht, an dem er erscheinen würde.
 reason-your-choice = Das haben Sie so entschieden.
 
 ## Details, which follow a colon in one of the reasons

@@ -50,6 +50,7 @@ stop-client-awaited = Dieser Beitrag geht erst hinaus, wenn der Kunde ihn freigi
 stop-team = Dieser Beitrag geht erst hinaus, wenn er freigegeben ist.
 stop-unconfirmed = Dieser Beitrag geht erst hinaus, wenn ihn jemand in der Desktop-App bestätigt.
 stop-held = Dieser Beitrag geht erst hinaus, wenn er fortgesetzt wird.
+stop-outside-days = Dieser Beitrag stimmt an dem Tag nicht, an dem er erscheinen würde. Ändern Sie in der App seine Zeit oder seine Tage.
 stop-accounts = Das gilt für { $accounts }.
 client = Der Kunde
 client-rejected = Vom Kunden gestoppt

@@ -79,6 +79,7 @@ reason-not-running = Sendoff was closed or paused, or the computer was asleep.
 reason-breaks-rules = The post does not meet the network's requirements: { $detail }
 reason-media-missing = One of the post's images is missing from this computer.
 reason-on-hold = It was on hold when it was due.
+reason-outside-days = It isn’t true on the day on which it would go out.
 reason-your-choice = You chose this.
 
 ## Details, which follow a colon in one of the reasons

@@ -55,6 +55,7 @@ stop-client-awaited = This post won't go out until the client approves it.
 stop-team = This post won't go out until it is approved.
 stop-unconfirmed = This post won't go out until someone confirms it in the desktop app.
 stop-held = This post won't go out until it is resumed.
+stop-outside-days = This post isn't true on the day on which it would go out. Change its time or its days in the app.
 # $accounts (String)
 stop-accounts = This applies to { $accounts }.
 client = The client

@@ -100,7 +100,10 @@ pub(crate) async fn recyclable(
         ..PostFilter::default()
     };
     let page = engine.store.posts_page(&filter, Order::DueFirst, None, 1_000).await.map_err(storage)?;
-    Ok(page.rows.iter().filter(|row| row.id.is_original()).filter_map(|row| Some((row.id, row.due_at?))).collect())
+    let ids = Vec::from_iter(page.rows.iter().map(|row| row.id).filter(|id| id.is_original()));
+    let posts = engine.store.posts(&ids).await.map_err(storage)?;
+    let is_true = |id: PostId| posts.get(&id).is_some_and(|post| post.is_true_at(engine.now()));
+    Ok(page.rows.iter().filter(|row| is_true(row.id)).filter_map(|row| Some((row.id, row.due_at?))).collect())
 }
 
 #[boxed::boxed]

@@ -2,6 +2,7 @@
 
 use domain::id::PostId;
 use domain::mutation::PostsChange;
+use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use crate::error::ApiError;
@@ -21,6 +22,25 @@ pub struct ChangePosts {
 pub struct PreviewPostsChange {
     pub posts: Vec<PostId>,
     pub change: PostsChange,
+}
+
+/// Finds the posts whose words name a day that would be wrong after this move, such as "tomorrow". The window asks before it
+/// moves them. `change` is `shift`, `move_to` or `move_each`, and a planned draft counts from its planned time.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CheckMove {
+    pub posts: Vec<PostId>,
+    pub change: PostsChange,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NamesDay {
+    pub post: PostId,
+    pub title: String,
+    /// Its words about days, as they are written.
+    pub words: Vec<String>,
+    /// The day that it would move to.
+    pub to: Date,
 }
 
 /// Copies posts, at most 1,000, with one undo. The result's `changed` lists the copies.

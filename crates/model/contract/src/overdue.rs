@@ -34,6 +34,8 @@ pub enum Cause {
     /// Its current content isn't signed off.
     Edited,
     Held,
+    /// It isn't true on the day on which it would go out.
+    OutsideDays,
     RateLimited,
     MediaMissing,
     Rejected,

@@ -117,6 +117,9 @@ pub enum Reject {
     Schedule { error: ScheduleError },
     #[error("this time is in the past")]
     InThePast,
+    /// Its time, or the present for a late post, isn't on one of the draft's `days`.
+    #[error("the post is true only {days}: choose a time on one of its days, or change them")]
+    OutsideDays { days: crate::days::Days },
     /// It is on its way or out: it can no longer be changed.
     #[error("the post has already been published or sent to the network")]
     AlreadySent,

@@ -8,6 +8,7 @@ mod frame;
 mod limits;
 mod load;
 mod plan_problems;
+mod post_days;
 mod reasons;
 mod rejects;
 mod states;
@@ -96,6 +97,7 @@ locale::texts! {
     planner,
     player,
     plugin_accounts,
+    post_days,
     post_tile,
     privacy,
     proxy,

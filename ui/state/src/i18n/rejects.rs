@@ -42,6 +42,7 @@ impl ErrorsTexts {
             Reject::MediaMissing => self.reject_media_missing().to_owned(),
             Reject::Schedule { .. } => self.reject_schedule().to_owned(),
             Reject::InThePast => self.reject_in_the_past().to_owned(),
+            Reject::OutsideDays { days } => texts.post_days.refusal(*days),
             Reject::AlreadySent => self.reject_already_sent().to_owned(),
             Reject::BadRule => self.reject_bad_rule().to_owned(),
             Reject::SeriesEnded => self.reject_series_ended().to_owned(),

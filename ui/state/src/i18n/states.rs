@@ -75,6 +75,8 @@ impl Texts {
             Reason::Plugin { detail } => detail.clone(),
             Reason::MediaMissing => t.reason_media_missing().to_owned(),
             Reason::OnHold => t.reason_on_hold().to_owned(),
+            // the usual advice would be to publish it now
+            Reason::OutsideDays => return self.post_days.not_sent().to_owned(),
             Reason::ByPerson => t.reason_by_person().to_owned(),
         };
         match state {

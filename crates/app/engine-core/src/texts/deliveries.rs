@@ -135,6 +135,7 @@ impl PublisherTexts {
             Reason::BreaksRules { detail } => self.reason_breaks_rules(&ended(detail)),
             Reason::Plugin { detail } => ended(detail),
             Reason::MediaMissing => self.reason_media_missing().into(),
+            Reason::OutsideDays => self.reason_outside_days().into(),
             Reason::OnHold => self.reason_on_hold().into(),
             Reason::ByPerson => self.reason_your_choice().into(),
         }

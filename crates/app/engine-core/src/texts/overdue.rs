@@ -41,6 +41,7 @@ impl OverdueTexts {
             Cause::AwaitingApproval => publisher.blocked_by_approval(),
             Cause::Edited => publisher.blocked_by_edit(),
             Cause::Held => publisher.reason_on_hold(),
+            Cause::OutsideDays => publisher.reason_outside_days(),
             Cause::RateLimited => publisher.reason_rate_limit(),
             Cause::MediaMissing => publisher.file_missing(),
             Cause::Unconfirmed => self.unconfirmed(),

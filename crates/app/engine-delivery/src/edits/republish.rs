@@ -36,6 +36,8 @@ async fn republish_post(call: &Call, command: RepublishPost) -> Result<Republish
     let base = base.ok_or_else(|| refuse("This post has no such part. The first is 0."))?;
     let mentions = mentioned(engine, &post, &command.text).await?;
     let mut draft = Draft { base, targets: vec![Target { account: account.id, variant: None }], ..post.draft };
+    // it replaces a post that is online, so it can go out on any day
+    draft.days = domain::days::Days::ALL;
     draft.add_mentions(&mentions);
     draft.set_text_for(account.id, command.part, &command.text);
     let (id, failed) = free_id(engine, job).await?;

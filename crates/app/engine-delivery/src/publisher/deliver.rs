@@ -380,10 +380,14 @@ async fn begin_send(engine: &Engine, job: &Job, account: &Account, timer: &mut T
             give_up(engine, job, detail).await;
             None
         }
-        Ok(Err(Reject::TooLate)) if was_out(job) => {
+        Ok(Err(Reject::TooLate | Reject::OutsideDays { .. })) if was_out(job) => {
             // its repeat waited until the grace time was over, or the network's own key protected no more: only looking it up, or a
             // person, can tell
             step(engine, Mutation::LoseAnswer { job: job.id, reason: Reason::NotFoundAfterwards }).await;
+            None
+        }
+        Ok(Err(Reject::OutsideDays { .. })) => {
+            gate::wait_for_days(engine, job).await;
             None
         }
         Ok(Err(reject)) => {

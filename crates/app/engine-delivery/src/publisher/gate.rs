@@ -17,7 +17,8 @@ pub(super) async fn lets_claim(engine: &Engine, job: &Job) -> bool {
     if !job.begun() {
         let Ok(post) = engine.post(job.post).await else { return false };
         let Ok(verdict) = clearance::verdict(engine, &post, job).await else { return false };
-        if lacks_approval(engine, &post, verdict).await || repost::is_early(engine, job).await {
+        let is_outside_days = matches!(verdict.obstacle, Some(Obstacle::OutsideDays(_)));
+        if lacks_approval(engine, &post, verdict).await || is_outside_days || repost::is_early(engine, job).await {
             return false;
         }
         is_kept_manual = verdict.is_kept_manual;
@@ -38,6 +39,7 @@ pub(super) async fn lets_prepare(engine: &Engine, post: &Post, job: &Job) -> boo
         Ok(None) => return true,
         Ok(Some(obstacle)) if obstacle.needs_approval() => wait_for_approval(engine, job).await,
         Ok(Some(obstacle)) if obstacle.needs_sign_off() => wait_for_sign_off(engine, job).await,
+        Ok(Some(Obstacle::OutsideDays(_))) => wait_for_days(engine, job).await,
         // a hold takes the job back by itself
         Ok(Some(_)) => {}
         Err(error) => retry_later(engine, job, Reason::NeverSent { detail: error.message }, String::new()).await,
@@ -94,6 +96,17 @@ pub(super) async fn wait_for_approval(engine: &Engine, job: &Job) {
     // the post's status may be older than the list of its approvers
     engine.recount_some(&[job.post]).await;
     release(engine, job, WAIT_FOR_ACCOUNT_S, Reason::NotApproved, String::new()).await;
+}
+
+/// Whether the post isn't true today, for a job whose time has passed.
+#[boxed::boxed]
+pub(super) async fn is_outside_days(engine: &Engine, job: &Job) -> bool {
+    engine.post(job.post).await.is_ok_and(|post| !post.is_true_at(engine.now()))
+}
+
+/// It goes out if somebody changes its days within the grace time, and is missed otherwise.
+pub(super) async fn wait_for_days(engine: &Engine, job: &Job) {
+    release(engine, job, WAIT_FOR_ACCOUNT_S, Reason::OutsideDays, String::new()).await;
 }
 
 /// Waits for a new sign-off. When it is due it is looked at in any case: by then the change may have been taken back.

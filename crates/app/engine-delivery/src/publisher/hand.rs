@@ -68,6 +68,7 @@ const fn why(reject: &Reject) -> Option<Reason> {
     match reject {
         Reject::NotSignedOff | Reject::ChangedAfterSignOff | Reject::MergeUnread => Some(Reason::ChangedAfterSignOff),
         Reject::NotApproved => Some(Reason::NotApproved),
+        Reject::OutsideDays { .. } => Some(Reason::OutsideDays),
         Reject::AccountUnavailable { .. } => Some(Reason::AccountUnavailable),
         _ => None,
     }

@@ -372,8 +372,10 @@ async fn waiting(
         }
         let unapproved = gate::waits_for_approval(engine, &job).await;
         let is_early = Box::pin(repost::is_early(engine, &job)).await;
+        let is_outside_days = gate::is_outside_days(engine, &job).await;
         let reason = match (closed, &job.reason) {
             _ if unapproved => Reason::NotApproved,
+            _ if is_outside_days => Reason::OutsideDays,
             _ if is_early => Reason::BreaksRules { detail: engine.texts().reposts.waits().to_owned() },
             // at first the vault is closed because nobody asked for it yet
             (Some(why), _) if !first => Reason::NeverSent { detail: why.to_owned() },

@@ -69,6 +69,7 @@ async fn miss_if_nobody_did(engine: &Engine, job: &Job, now: Timestamp) -> Optio
     let reason = match job.begun() {
         true if job.has_ticket() => Reason::Interrupted,
         false if waits_for_approval(engine, job).await => Reason::NotApproved,
+        false if super::gate::is_outside_days(engine, job).await => Reason::OutsideDays,
         _ => Reason::NobodyPublishing,
     };
     step(engine, Mutation::Miss { job: job.id, reason }).await

@@ -62,14 +62,18 @@ pub async fn start(call: &Call, recommendation: &Recommendation) -> Result<(Draf
                 Some(post) => call.engine.record(Key::Post(post)).await.ok(),
                 None => None,
             };
-            let (base, mentions) = match original {
+            let (base, mentions, days) = match original {
                 Some(Record::Post(post)) => {
                     let own = post.draft.targets.into_iter().find(|target| target.account == account);
-                    (own.and_then(|target| target.variant).unwrap_or(post.draft.base), post.draft.mentions)
+                    (
+                        own.and_then(|target| target.variant).unwrap_or(post.draft.base),
+                        post.draft.mentions,
+                        post.draft.days,
+                    )
                 }
-                _ => (Content::text(text), Vec::new()),
+                _ => (Content::text(text), Vec::new(), domain::days::Days::ALL),
             };
-            let mut draft = Draft { base, mentions, ..draft_for(call, persona, &[account]).await? };
+            let mut draft = Draft { base, mentions, days, ..draft_for(call, persona, &[account]).await? };
             draft.remove_waivers();
             (draft, About::Nothing)
         }

@@ -7,6 +7,7 @@ use contract::queues::{
     DeleteQueue, FreeSlot, ListQueues, NextSlots, QueuePost, QueuePosts, QueueSaved, Queued, SaveQueue,
 };
 use contract::{ApiError, BadInput};
+use domain::days::Days;
 use domain::id::{AccountId, PersonaId, QueueId};
 use domain::job::{DAY_S, plus};
 use domain::mutation::{PostsChange, When};
@@ -59,7 +60,11 @@ async fn delete_queue(call: &Call, command: DeleteQueue) -> Result<Saved, ApiErr
 #[handler]
 async fn next_slots(call: &Call, command: NextSlots) -> Result<Vec<FreeSlot>, ApiError> {
     let limit = usize::try_from(command.limit.clamp(1, 20)).unwrap_or(1);
-    next_slots(call, None, command.persona, &command.accounts, limit).await
+    next_slots(call, None, command.persona, &command.accounts, Days::ALL, limit).await
+}
+
+fn no_free_time(days: Days) -> ApiError {
+    if days.is_all() { BadInput::NoFreeTime.into() } else { Reject::OutsideDays { days }.into() }
 }
 
 #[handler]
@@ -69,8 +74,9 @@ async fn queue_post(call: &Call, command: QueuePost) -> Result<Queued, ApiError>
     engine_delivery::replaced::refuse_post(&call.engine, post).await?;
     // two posts at once: the second one looks after the first one has its time
     let _alone = call.engine.queueing.lock().await;
-    let found = next_slots(call, queue, current.draft.persona, &accounts(&current), 1).await?.pop();
-    let slot = found.ok_or(BadInput::NoFreeTime)?;
+    let days = current.draft.days;
+    let found = next_slots(call, queue, current.draft.persona, &accounts(&current), days, 1).await?.pop();
+    let slot = found.ok_or_else(|| no_free_time(days))?;
     let (when, keys) = (slot.when.clone(), call.engine.fresh_keys(1)?);
     let written = call.write(post, Mutation::SchedulePost { post, read, seen: None, when, keys }).await?;
     Ok(Queued { written, slot })
@@ -98,7 +104,8 @@ async fn queue_posts(call: &Call, command: QueuePosts) -> Result<PostsChanged, A
         let accounts = accounts(post);
         let takes = |queue: &&Queue| queue.takes(post.draft.persona, &accounts);
         let taking: BTreeSet<QueueId> = queues.iter().filter(takes).map(|queue| queue.id).collect();
-        let why = match free.iter().find(|slot| taking.contains(&slot.queue)).cloned() {
+        let fits = |slot: &&FreeSlot| taking.contains(&slot.queue) && post.draft.days.contains(slot.when.local.date());
+        let why = match free.iter().find(fits).cloned() {
             // what cannot be scheduled leaves its time to the next one
             Some(slot) => match refusal(call, id, &PostsChange::MoveTo { when: slot.when.clone() }).await? {
                 None => {
@@ -110,7 +117,7 @@ async fn queue_posts(call: &Call, command: QueuePosts) -> Result<PostsChanged, A
                 }
                 Some(why) => ApiError::from(why),
             },
-            None => BadInput::NoFreeTime.into(),
+            None => no_free_time(post.draft.days),
         };
         left.push(Left { post: id, title: post.draft.shown_title(), why });
     }
@@ -132,6 +139,7 @@ async fn next_slots(
     only: Option<QueueId>,
     persona: Option<PersonaId>,
     accounts: &[AccountId],
+    within: Days,
     limit: usize,
 ) -> Result<Vec<FreeSlot>, ApiError> {
     let mut queues = call.queues().await?;
@@ -143,7 +151,8 @@ async fn next_slots(
     let mut from = plus(now, LEAD_S);
     for days in LOOK_DAYS {
         let to = plus(now, days * DAY_S);
-        found.extend(free_between(&call.engine, &queues, from, to).await?);
+        let free = free_between(&call.engine, &queues, from, to).await?;
+        found.extend(free.into_iter().filter(|slot| within.contains(slot.when.local.date())));
         if found.len() >= limit {
             break;
         }

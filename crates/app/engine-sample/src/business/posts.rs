@@ -33,6 +33,8 @@ pub(super) struct Post {
     /// A colleague's question, and the author's answer.
     pub comments: Option<[Both; 2]>,
     pub extra: Option<Extra>,
+    /// Its words are true only on its own day.
+    pub names_day: bool,
 }
 
 pub(super) const EVERGREEN: Both = ["Evergreen", "Dauerbrenner"];
@@ -44,7 +46,20 @@ pub(super) const ORIGIN: Both = ["Origin", "Ursprung"];
 pub(super) const fn shop(day: i64, photos: &'static [Photo], title: Both, text: Both) -> Post {
     let channels: &[Channel] = if photos.is_empty() { &[Channel::X] } else { &[Channel::Instagram, Channel::X] };
     let (persona, state) = (Persona::Shop, State::Approved);
-    Post { day, time: (8, 30), persona, channels, photos, title, text, label: None, state, comments: None, extra: None }
+    Post {
+        day,
+        time: (8, 30),
+        persona,
+        channels,
+        photos,
+        title,
+        text,
+        label: None,
+        state,
+        comments: None,
+        extra: None,
+        names_day: false,
+    }
 }
 
 const fn wholesale(day: i64, photos: &'static [Photo], title: Both, text: Both) -> Post {
@@ -64,6 +79,10 @@ const fn founder(day: i64, photos: &'static [Photo], title: Both, text: Both) ->
 impl Post {
     pub(super) const fn at(self, hour: i8, minute: i8) -> Self {
         Self { time: (hour, minute), ..self }
+    }
+
+    const fn naming_day(self) -> Self {
+        Self { names_day: true, ..self }
     }
 
     const fn everywhere(self) -> Self {
@@ -133,7 +152,7 @@ pub(super) const ALL: &[Post] = &[
     shop(11, &[Beans], ["Light or dark?", "Hell oder dunkel?"], ["Dark roast doesn’t mean more caffeine. It means more roast. Choose by taste.", "Dunkle Röstung heißt nicht mehr Koffein, nur mehr Röstaroma. Entscheide nach Geschmack."]).at(17, 0).label(TIPS),
     wholesale(12, &[Cupping, Roaster, Bags], ["Open roastery", "Offene Rösterei"], ["Planning to open a café? Visit our roastery, taste the range and bring your floor plan. The advice is free.", "Sie planen ein Café? Besuchen Sie unsere Rösterei, probieren Sie das Sortiment und bringen Sie Ihren Grundriss mit. Die Beratung ist kostenlos."]).with(Extra::Document(["A morning at our roastery", "Ein Vormittag in unserer Rösterei"])),
     shop(14, &[Bags], ["Subscriptions", "Das Kaffeeabo"], ["Never run out again. Subscriptions start at £9 a bag, and you can skip or cancel at any time.", "Nie wieder leere Dose: Das Abo gibt es ab 10 € pro Beutel. Pausieren und kündigen kannst du jederzeit."]).at(12, 30).label(OFFER),
-    shop(16, &[Shop], ["See you at the festival", "Auf zum Festival"], ["We’re at the coffee festival tomorrow, at stand 14. The café stays open as usual.", "Morgen sind wir beim Kaffeefestival an Stand 14. Das Café hat wie immer geöffnet."]).with(Extra::Collaborator("coffeefestival.example")).everywhere(),
+    shop(16, &[Shop], ["See you at the festival", "Auf zum Festival"], ["We’re at the coffee festival tomorrow, at stand 14. The café stays open as usual.", "Morgen sind wir beim Kaffeefestival an Stand 14. Das Café hat wie immer geöffnet."]).with(Extra::Collaborator("coffeefestival.example")).everywhere().naming_day(),
     shop(19, &[], ["Water matters", "Das Wasser zählt"], ["Your coffee is 98% water. If your kettle is furry, a filter jug will do more than a new grinder.", "Dein Kaffee besteht zu 98 % aus Wasser. Ist der Wasserkocher verkalkt, bringt ein Filter mehr als eine neue Mühle."]).on(&[Channel::X, Channel::LinkedIn]).with(Extra::Poll(["Which water do you brew with?", "Mit welchem Wasser brühst du?"], ["Tap|Filtered|Bottled", "Aus der Leitung|Gefiltert|Aus der Flasche"])).at(17, 0).label(TIPS),
     founder(21, &[], ["One shop is enough", "Ein Laden reicht"], ["People keep asking when we’ll open a second café. We won’t. I’d rather help forty others be good than run two that are average.", "Oft werde ich nach dem zweiten Café gefragt. Es kommt keins. Ich helfe lieber vierzig anderen, gut zu sein, als zwei mittelmäßige zu führen."]).with(Extra::FollowersReply),
     shop(23, &[Roaster], ["First crack", "Das erste Knacken"], ["About nine minutes in, the beans start to pop like corn. Roasters call it first crack, and nobody is allowed to talk.", "Nach etwa neun Minuten knacken die Bohnen wie Popcorn. Ab dann darf am Röster niemand mehr reden."]),

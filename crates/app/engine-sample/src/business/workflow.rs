@@ -1,6 +1,7 @@
 //! Takes a sample post from its draft through approval to its delivery.
 
 use domain::approval::Verdict;
+use domain::days::Days;
 use domain::id::{CommentId, PostId};
 use domain::job::plus;
 use domain::post::{Content, Draft, Image, Part, Target};
@@ -111,6 +112,7 @@ impl Builder {
         };
         let links = domain::text::link::with_scheme(&text).into_iter();
         let links = links.map(|link| (link.text.to_owned(), "https://go.example/k7Qd2".to_owned()));
+        let own_day = self.time_of(post).ok().filter(|_| post.names_day);
         Draft {
             title: self.text(post.title),
             persona: Some(post.persona.id()),
@@ -119,6 +121,7 @@ impl Builder {
             mentions: Some(self.bakery()).into_iter().filter(|contact| text.contains(&contact.name)).collect(),
             short_links: domain::short_links::ShortLinks(links.take(1).collect()),
             audience: Some(post.persona.audience()),
+            days: own_day.map_or(Days::ALL, |(local, _)| Days::only(local.date())),
             link_tags: (post.label == Some(super::posts::ORIGIN)).then(|| self.campaign().tagged(None)),
             labels: post.label.map(|label| self.text(label)).into_iter().collect(),
             ..Draft::default()

@@ -91,6 +91,7 @@ async fn move_planned_draft(call: &Call, command: MovePlannedDraft) -> Result<Sa
     if time.at < call.engine.now() {
         return Err(Reject::InThePast.into());
     }
+    entry.post.draft.days.require(time.local.date())?;
     let moved = PlannedDraft { when: Some(when), ..entry.planned.clone() };
     Ok(Saved { undo: entry.save(&call.engine, moved).await? })
 }

@@ -1,6 +1,8 @@
-//! The one function that says whether a delivery may go: sign-off, chains and their guests, clients and holds.
+//! The one function that says whether a delivery may go: sign-off, chains and their guests, clients, holds and days.
 
 use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::Timestamp;
 
 use super::approvals::{self, approval};
 use super::clients::Clients;
@@ -32,7 +34,10 @@ pub fn obstacles(context: &Context, set: &WorkingSet, posts: &[&Post]) -> Step<O
             }
             match find(view, &mut clients, post, account, job) {
                 Ok(found) => {
-                    of_post.extend(found.or_else(|| unseen_chain(view, post, job)).map(|found| (account, found)))
+                    let by_days =
+                        || outside_days(post, job?, context.now).map(|gravest| Found { gravest, of_client: None });
+                    let found = found.or_else(|| unseen_chain(view, post, job)).or_else(by_days);
+                    of_post.extend(found.map(|found| (account, found)))
                 }
                 Err(Halt::Need(keys)) => return Step::Need(keys),
                 // a record that it depends on is gone
@@ -44,6 +49,12 @@ pub fn obstacles(context: &Context, set: &WorkingSet, posts: &[&Post]) -> Step<O
         found.0.insert(post.id, of_post);
     }
     Step::Done(found)
+}
+
+/// Judges a delivery that goes out at its time, but not before `earliest`. A thread whose first part is out is finished.
+pub(super) fn outside_days(post: &Post, job: &Job, earliest: Timestamp) -> Option<Obstacle> {
+    let may_go = job.remote().is_some() || post.is_true_at(job.due_at.max(earliest));
+    (!may_go).then_some(Obstacle::OutsideDays(post.draft.days))
 }
 
 /// An account that was taken off a scheduled post keeps its delivery until the next sign-off.

@@ -94,10 +94,10 @@ pub(super) fn is_signed(post: &Post, hash: ContentHash) -> bool {
         && post.current_hash() == Some(hash)
 }
 
-/// Refuses a delivery that has an obstacle.
-pub(super) fn may_go(set: View<'_>, post: &Post, job: &Job) -> Decided<()> {
+/// Refuses a delivery that has an obstacle. It would go out at its time, but not before `earliest`.
+pub(super) fn may_go(set: View<'_>, post: &Post, job: &Job, earliest: Timestamp) -> Decided<()> {
     let found = clearance::find(set, &mut clients::Clients::default(), post, job.account, Some(job))?;
-    match found.map(|found| found.gravest) {
+    match found.map(|found| found.gravest).or_else(|| clearance::outside_days(post, job, earliest)) {
         // until 0.5, the job's own state kept a held post from a person or a scheduler
         Some(Obstacle::Held) if !set.is_after_0_5() => Ok(()),
         Some(obstacle) => Err(obstacle.reject().into()),
@@ -132,7 +132,7 @@ fn begin_send(context: &Context, set: View<'_>, id: JobId, fence: u32) -> Decide
     set.need([Key::Post(job.post), Key::Account(job.account)])?;
     let post = set.post(job.post)?;
     let account = set.account(job.account)?;
-    may_go(set, post, job)?;
+    may_go(set, post, job, context.now)?;
     if !account.can_publish() || post.is_manual_for(account) {
         return Err(Reject::AccountUnavailable { account: account.id }.into());
     }
@@ -156,7 +156,7 @@ fn hand_over(context: &Context, set: View<'_>, id: JobId) -> Decided<Job> {
     let job = set.job(id)?;
     set.need([Key::Post(job.post), Key::Account(job.account)])?;
     let (post, account) = (set.post(job.post)?, set.account(job.account)?);
-    may_go(set, post, job)?;
+    may_go(set, post, job, context.now)?;
     if account.removed || !post.is_manual_for(account) {
         return Err(Reject::AccountUnavailable { account: account.id }.into());
     }
@@ -227,6 +227,12 @@ fn repeat(context: &Context, job: &Job, account: &Account) -> Repeat {
 fn looked_up(context: &Context, set: View<'_>, id: JobId, found: &Lookup) -> Decided<Job> {
     let job = set.job(id)?;
     let repeat = repeat(context, job, set.account(job.account)?);
+    // outside its days, a repeat would get no ticket
+    let repeat = match (repeat, clearance::outside_days(set.post(job.post)?, job, context.now)) {
+        (Repeat::Safe, Some(_)) => Repeat::Unsafe,
+        (Repeat::SafeFrom(at), Some(_)) => Repeat::AskFrom(at),
+        (repeat, _) => repeat,
+    };
     Ok(job.clone().looked_up(found.clone(), repeat, context.now)?)
 }
 
@@ -262,6 +268,9 @@ fn decide(
     }
     if !clients::agree(set, post, job.account)? {
         return Err(Reject::NotApproved.into());
+    }
+    if let Some(obstacle) = clearance::outside_days(post, job, context.now) {
+        return Err(obstacle.reject().into());
     }
     // whoever signs may speak through each of them
     for delivery in &post.deliveries {

@@ -108,7 +108,8 @@ fn draft(set: View<'_>, original: &Post, edit: &NewEdit) -> Decided<Draft> {
         target.variant.take_if(|variant| *variant == base);
     }
     let edit_of = Some(Box::new(EditOf { post: original.id, part: edit.part, before }));
-    Ok(Draft { base, targets, edit_of, assisted_by: BTreeMap::new(), ..edited })
+    // what is online can be corrected on any day
+    Ok(Draft { base, targets, edit_of, days: crate::days::Days::ALL, assisted_by: BTreeMap::new(), ..edited })
 }
 
 fn why_not(set: View<'_>, original: &Post, account: &Account, edit: &NewEdit) -> Decided<Option<Obstacle>> {

@@ -303,6 +303,7 @@ pub(super) fn sign_off(context: &Context, set: View<'_>, post: Post, keys: PartK
     if let Some(original) = &post.draft.original {
         return Err(Reject::OriginalAtService { service: original.service }.into());
     }
+    post.draft.days.require(schedule.local.date())?;
     let hash = post.current_hash().ok_or(Reject::NoAccounts)?;
     let targets: BTreeSet<AccountId> = post.draft.targets.iter().map(|target| target.account).collect();
     let images =

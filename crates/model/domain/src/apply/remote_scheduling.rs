@@ -50,7 +50,8 @@ pub(super) fn apply(context: &Context, set: View<'_>, change: &RemoteChange) -> 
     } else if set.is_after_0_6() && job.is_published_as(key) {
         job.clone().corrected(step, context.now)?
     } else if let Some(stray) = job.strays.iter().find(|stray| stray.remote_copy.key == *key) {
-        let outdated = post.deleted || post.current_hash() != Some(stray.remote_copy.hash);
+        let copy = &stray.remote_copy;
+        let outdated = post.deleted || post.current_hash() != Some(copy.hash) || !post.is_true_at(copy.due_at);
         only_signed(post, job.clone().follow_stray(key, step, outdated, context.now)?, context.now)?
     } else {
         let outdated = job.has_outdated_copy(post, account, is_approved(set, post, job)?);
@@ -72,7 +73,7 @@ pub(super) fn apply(context: &Context, set: View<'_>, change: &RemoteChange) -> 
 /// The lead time is the publisher's to check: a restored server must accept a resent ticket however late.
 fn may_begin(set: View<'_>, job: &Job, post: &Post, account: &Account) -> Decided<()> {
     publishes(set, job.id)?;
-    may_go(set, post, job)?;
+    may_go(set, post, job, job.due_at)?;
     if job.state != JobState::Scheduled || !job.is_one_request(account) {
         return Err(Reject::JobIs { state: job.state }.into());
     }

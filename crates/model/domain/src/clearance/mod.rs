@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 pub use crate::apply::clearance::obstacles;
 use crate::approval::Approval;
+use crate::days::Days;
 use crate::document::client_decisions::ClientState;
 use crate::id::{AccountId, PersonaId, PostId};
 use crate::reject::Reject;
@@ -29,6 +30,8 @@ pub enum Obstacle {
         state: ClientState,
     },
     Held,
+    /// It isn't true at its time or, if that has passed, now.
+    OutsideDays(Days),
 }
 
 impl Obstacle {
@@ -56,6 +59,7 @@ impl Obstacle {
             Self::Team(_) => Some("team_approval"),
             Self::ClientAwaited { .. } => Some("client_approval"),
             Self::Held => Some("held"),
+            Self::OutsideDays(_) => Some("outside_days"),
         }
     }
 
@@ -68,6 +72,7 @@ impl Obstacle {
             Self::ChangedAfterSignOff => Reject::ChangedAfterSignOff,
             Self::ClientRejected { .. } | Self::Team(_) | Self::ClientAwaited { .. } => Reject::NotApproved,
             Self::Held => Reject::OnHold,
+            Self::OutsideDays(days) => Reject::OutsideDays { days },
         }
     }
 
@@ -82,6 +87,7 @@ impl Obstacle {
             Self::Team(_) => 5,
             Self::ClientAwaited { .. } => 6,
             Self::Held => 7,
+            Self::OutsideDays(_) => 8,
         }
     }
 }

@@ -149,6 +149,7 @@ const fn why(reason: &mut Reason) -> Option<&mut String> {
         | Reason::NobodyPublishing
         | Reason::MediaMissing
         | Reason::ByPerson
+        | Reason::OutsideDays
         | Reason::OnHold => None,
     }
 }

@@ -51,7 +51,7 @@ impl Stop {
             }
             _ if post.held => Self::Held,
             _ if job.due_at != due_at => Self::Moved,
-            _ if post.merge.is_some() || post.current_hash() != Some(hash) => Self::Edited,
+            _ if post.merge.is_some() || post.current_hash() != Some(hash) || !post.is_true_at(due_at) => Self::Edited,
             Some(obstacle) if obstacle.needs_approval() => Self::NotApproved,
             _ => return None,
         })

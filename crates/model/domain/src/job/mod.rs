@@ -167,6 +167,8 @@ pub enum Reason {
     ByPerson,
     /// A person held it back until it was too late.
     OnHold,
+    /// It would have gone out on a day on which it isn't true.
+    OutsideDays,
 }
 
 /// The post as it stands on the network.

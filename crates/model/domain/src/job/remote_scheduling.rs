@@ -172,7 +172,8 @@ impl Job {
     pub fn has_outdated_copy(&self, post: &Post, account: &Account, approved: bool) -> bool {
         self.remote_copy.as_ref().is_some_and(|copy| {
             let signed = post.merge.is_none() && post.is_signed() && post.current_hash() == Some(copy.hash);
-            !(self.state == JobState::Scheduled && signed && approved) || account.removed
+            !(self.state == JobState::Scheduled && signed && approved && post.is_true_at(copy.due_at))
+                || account.removed
         })
     }
 

@@ -176,7 +176,7 @@ pub(super) fn problem(reject: &Reject) -> Error {
             error(Code::Conflict).at(format!("options.{}.{}", violation.network, option_key(violation)))
         }
         Reject::MediaMissing => invalid("media"),
-        Reject::Schedule { .. } | Reject::InThePast => invalid("scheduled_at"),
+        Reject::Schedule { .. } | Reject::InThePast | Reject::OutsideDays { .. } => invalid("scheduled_at"),
         Reject::OtherAccount => invalid("credentials"),
         Reject::NotSignedOff => Error::with(Code::Conflict, "This content hasn't been submitted. Publish it first."),
         _ => error(Code::Conflict),

@@ -43,6 +43,7 @@ pub enum Edit {
     Label(String),
     /// The audience that it is written for.
     Audience(Option<domain::id::DocumentId>),
+    Days(domain::days::Days),
     /// Adds the account, or takes it away.
     Toggle(AccountId),
     /// Brings a target back with the text of its own that it had.
@@ -246,6 +247,10 @@ pub fn edit(draft: &mut Draft, edit: Edit) -> Option<Edit> {
         }
         Edit::ShortLinks(links) => {
             draft.short_links = links;
+            None
+        }
+        Edit::Days(days) => {
+            draft.days = days;
             None
         }
         Edit::Audience(audience) => {

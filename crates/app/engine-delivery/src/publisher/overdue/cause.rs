@@ -85,10 +85,12 @@ impl Situation {
         for job in jobs {
             let Some((post, account)) = posts.get(&job.post).zip(self.accounts.get(&job.account)) else { continue };
             let Verdict { obstacle, of_client: by_client, .. } = verdicts.of(&job);
+            let is_outside_days = matches!(obstacle, Some(Obstacle::OutsideDays(_)));
             let cause = match job.state {
                 JobState::Published | JobState::Cancelled | JobState::Skipped => continue,
                 JobState::Held => Cause::Held,
                 JobState::Handed | JobState::Missed if by_client.is_some() => Cause::AwaitingApproval,
+                JobState::Handed if is_outside_days => Cause::OutsideDays,
                 JobState::Handed => Cause::Manual,
                 JobState::Unsure => Cause::Unconfirmed,
                 JobState::Refused => self.of_reason(&job, account).unwrap_or(Cause::Rejected),
@@ -101,6 +103,7 @@ impl Situation {
                 _ if job.remote_copy.is_some() => Cause::AtScheduler,
                 _ if !job.has_ticket() && obstacle.is_some_and(Obstacle::needs_sign_off) => Cause::Edited,
                 _ if !job.begun() && obstacle.is_some_and(Obstacle::needs_approval) => Cause::AwaitingApproval,
+                _ if !job.begun() && is_outside_days => Cause::OutsideDays,
                 _ => self.of_waiting(engine, &job, post, account).await,
             };
             deliveries.push(Delivery { job, post: post.clone(), cause, by_client });
@@ -121,8 +124,8 @@ impl Situation {
         }
         // these would show in the present state if they still applied
         let is_past = |cause: &Cause| {
-            use Cause::{AwaitingApproval, Edited, Held, NotRunning, Plugin, VaultLocked};
-            matches!(cause, Edited | AwaitingApproval | Held | NotRunning)
+            use Cause::{AwaitingApproval, Edited, Held, NotRunning, OutsideDays, Plugin, VaultLocked};
+            matches!(cause, Edited | AwaitingApproval | Held | NotRunning | OutsideDays)
                 || (is_here && matches!(cause, Plugin | VaultLocked))
                 || job.reason == Some(Reason::AccountUnavailable)
         };
@@ -173,6 +176,7 @@ impl Situation {
             Reason::Plugin { .. } => Cause::Plugin,
             Reason::MediaMissing => Cause::MediaMissing,
             Reason::OnHold => Cause::Held,
+            Reason::OutsideDays => Cause::OutsideDays,
             Reason::NobodyPublishing | Reason::Interrupted | Reason::ByPerson => return None,
         })
     }

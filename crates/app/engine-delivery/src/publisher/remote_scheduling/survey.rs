@@ -53,7 +53,10 @@ impl Delivery {
     /// A stray may stay at its scheduler only while the user is still to decide about this very version.
     pub(super) fn is_unwanted(&self, stray: &Stray) -> bool {
         let is_current = !self.post.deleted && self.post.current_hash() == Some(stray.remote_copy.hash);
-        self.job.state != JobState::Unsure || !is_current || !self.approved
+        self.job.state != JobState::Unsure
+            || !is_current
+            || !self.approved
+            || !self.post.is_true_at(stray.remote_copy.due_at)
     }
 
     pub(super) fn has_unwanted_stray(&self) -> bool {

@@ -34,8 +34,8 @@ macro_rules! rejects {
         const fn _each(reject: &Reject) {
             match reject {
                 $(Reject::$variant { .. } => {})+
-                // only the engine can see a copy (`tests/headless/delivery/missed.rs`)
-                Reject::ReplacedByCopy => {}
+                // only the engine can see a copy (`tests/headless/delivery/missed.rs`), and `days.rs` has the other
+                Reject::ReplacedByCopy | Reject::OutsideDays { .. } => {}
             }
         }
     };

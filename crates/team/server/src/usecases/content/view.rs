@@ -21,7 +21,7 @@ pub(crate) struct ContentView {
     #[schema(value_type = ContentStatus)]
     status: PostStatus,
     /// Why it won't go out as it is, even if it is `scheduled`: `client_rejected`, `client_approval`, `team_approval`, `held`,
-    /// `changed_after_sign_off` or `merge_unread`. More may be added.
+    /// `changed_after_sign_off`, `merge_unread` or `outside_days`. More may be added.
     stopped_by: Option<&'static str>,
     /// An internal name; it is never published.
     title: String,

@@ -40,6 +40,7 @@ fn sentence(obstacle: Obstacle, status: PostStatus) -> Option<&'static str> {
         }
         Obstacle::Team(_) => (!status.is_in_review() && status != PostStatus::Held).then(|| t.stop_team()),
         Obstacle::Held => (status != PostStatus::Held).then(|| t.stop_held()),
+        Obstacle::OutsideDays(_) => Some(t.stop_outside_days()),
     }
 }
 

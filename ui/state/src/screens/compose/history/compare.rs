@@ -75,7 +75,7 @@ fn fields(draft: &Draft, names: &Names, t: &ComposeTexts) -> Vec<Field> {
         mentions,
         labels,
         audience: _,
-        days: _,
+        days,
         assisted_by: _,
         edit_of: _,
         original: _,
@@ -90,6 +90,7 @@ fn fields(draft: &Draft, names: &Names, t: &ComposeTexts) -> Vec<Field> {
         Field::text(t.link_tags(), link_tags.as_ref().map(written).unwrap_or_default()),
         Field::text(t.root().short_links.title(), crate::screens::compose::short_links::described(short_links)),
         Field::text(t.root().contacts.mentions(), crate::screens::compose::mentioned::described(mentions)),
+        Field::text(t.root().post_days.title(), t.root().post_days.describe(*days)),
         Field::text(t.labels(), labels.iter().cloned().collect::<Vec<_>>().join(", ")),
     ];
     all.extend(content(base, t));

@@ -136,6 +136,7 @@ const fn waiting_for(obstacle: Obstacle) -> &'static str {
         Obstacle::Team(Approval::Rejected) => "A reviewer rejected it, so it won't be published as it is.",
         Obstacle::Team(Approval::Held) | Obstacle::Held => "It is on hold until someone resumes it in the app.",
         Obstacle::Team(_) => "It is waiting for approval.",
+        Obstacle::OutsideDays(_) => "It isn't true on the day on which it would go out.",
         Obstacle::ClientAwaited { .. } => "It is waiting for the client's approval.",
     }
 }
