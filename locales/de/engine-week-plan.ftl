@@ -1,7 +1,5 @@
 reason-fresh = In den letzten drei Wochen gab es dazu keinen Beitrag.
 reason-mentioned = Die letzten Beiträge haben es nur erwähnt.
-reason-language-unchecked = In dieser Sprache kann Sendoff übersehen, dass etwas ausverkauft oder geschlossen ist oder keine Saison hat.
-reason-notice-unchecked = Die Website zeigt einen Hinweis. Ob dieser Beitrag dazu passt, wurde nicht geprüft.
 reason-soon =
     { $days ->
         [0] Der Termin ist am Tag dieses Beitrags.

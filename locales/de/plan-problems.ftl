@@ -3,3 +3,4 @@ no-other-wording = Das Modell hat keine andere Formulierung gefunden, die die Pr
 needs-review = Bitte prüfen Sie diesen Beitrag. Klären Sie seine Warnungen. Hat er keine, bearbeiten oder behalten Sie ihn.
 contradiction = „{ $found }“ widerspricht Ihren Fakten. Korrigieren Sie den Beitrag, oder planen Sie ihn im Editor.
 time-taken = Zur selben Zeit ist ein anderer Beitrag geplant. Verschieben Sie einen der beiden.
+starting-point = Dieser Entwurf ist ein Auszug aus Ihrer Website oder Ihren Fakten. Behalten oder bearbeiten Sie ihn zuerst.

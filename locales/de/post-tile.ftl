@@ -34,3 +34,5 @@ word-for-word = Das ist der Wortlaut der Quelle
 written-by = Geschrieben von { $writer }. Prüfungen können etwas übersehen, lesen Sie ihn also einmal.
 open-facts = Fakten korrigieren
 says = Hier steht { $found }. In Ihren Fakten steht { $expected }.
+from-website = Von Ihrer Website: erst behalten oder bearbeiten
+from-facts = Aus Ihren Fakten: erst behalten oder bearbeiten

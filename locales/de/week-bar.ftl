@@ -73,3 +73,8 @@ confirmed =
         [one] Änderungen an { $count } Beitrag bestätigt
        *[other] Änderungen an { $count } Beiträgen bestätigt
     }
+starting-points =
+    { $count ->
+        [one] { $count } Entwurf erst behalten oder bearbeiten
+       *[other] { $count } Entwürfe erst behalten oder bearbeiten
+    }

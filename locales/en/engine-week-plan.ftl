@@ -2,8 +2,6 @@
 
 reason-fresh = No post of the last three weeks is about it.
 reason-mentioned = Recent posts have only mentioned it.
-reason-language-unchecked = In this language, Sendoff may miss that something is sold out, closed or out of season.
-reason-notice-unchecked = Your website shows a notice. Sendoff hasn’t checked that this post agrees with it.
 # $days (Number)
 reason-soon =
     { $days ->

@@ -6,3 +6,4 @@ needs-review = This post needs your review. Settle its warnings. If it has none,
 # $found (String)
 contradiction = “{ $found }” contradicts your facts. Correct the post, or schedule it in the editor.
 time-taken = Another post is scheduled for the same time. Move one of them.
+starting-point = This draft is a passage from your website or facts. Keep or edit it first.

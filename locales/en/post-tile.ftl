@@ -42,3 +42,5 @@ written-by = Written by { $writer }. Checks can miss things, so read it once.
 open-facts = Correct your facts
 # $found (String), $expected (String)
 says = This says { $found }. Your facts say { $expected }.
+from-website = From your website: keep or edit it first
+from-facts = From your facts: keep or edit it first

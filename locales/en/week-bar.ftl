@@ -94,3 +94,9 @@ confirmed =
         [one] Changes to { $count } post confirmed
        *[other] Changes to { $count } posts confirmed
     }
+# $count (Number)
+starting-points =
+    { $count ->
+        [one] { $count } draft waits for you to keep or edit it
+       *[other] { $count } drafts wait for you to keep or edit them
+    }

@@ -1,7 +1,5 @@
 reason-fresh = Ninguna publicación de las últimas tres semanas trata de esto.
 reason-mentioned = Las publicaciones recientes solo lo han mencionado.
-reason-language-unchecked = En este idioma, Sendoff puede no detectar que algo está agotado, cerrado o fuera de temporada.
-reason-notice-unchecked = El sitio web muestra un aviso. No se revisó si esta publicación concuerda con él.
 reason-soon =
     { $days ->
         [0] Su fecha es el día de esta publicación.

@@ -1,7 +1,5 @@
 reason-fresh = Aucune publication des trois dernières semaines n’en parle.
 reason-mentioned = Les publications récentes n’ont fait que le mentionner.
-reason-language-unchecked = Dans cette langue, Sendoff peut ne pas repérer ce qui est épuisé, fermé ou hors saison.
-reason-notice-unchecked = Le site affiche un avis. Sendoff n’a pas vérifié que ce post en tient compte.
 reason-soon =
     { $days ->
         [0] Sa date est le jour de cette publication.

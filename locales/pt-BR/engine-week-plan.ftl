@@ -1,7 +1,5 @@
 reason-fresh = Nenhum post das últimas três semanas fala disso.
 reason-mentioned = Os posts recentes só mencionaram isso.
-reason-language-unchecked = Neste idioma, o Sendoff pode não perceber que algo está esgotado, fechado ou fora de temporada.
-reason-notice-unchecked = O site mostra um aviso. Não foi verificado se este post está de acordo com ele.
 reason-soon =
     { $days ->
         [0] A data é o dia deste post.

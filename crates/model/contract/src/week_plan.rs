@@ -152,6 +152,14 @@ impl PlannedDraftView {
         self.model.is_none() && !self.edited && !self.kept
     }
 
+    /// A passage that nobody has kept or edited, even if a small model reworded it. It isn't scheduled with the others.
+    pub const fn is_starting_point(&self) -> bool {
+        let topic = &self.topic;
+        // the passages that 0.6 stored have no mark
+        let is_copied = self.model.is_none() && !topic.needs_writing && !topic.is_own() && !topic.url.is_empty();
+        (topic.is_passage || is_copied) && !self.edited && !self.kept
+    }
+
     /// It isn't scheduled with the others. Words that may be untrue hold it until they go or a person confirms them. Keeping it
     /// settles only the other problems, and a bare topic.
     pub const fn needs_review(&self) -> bool {
@@ -225,6 +233,8 @@ pub struct DiscardPlannedDrafts {
 }
 
 /// Schedules planned drafts at their times and signs them off, with one undo. Approval chains apply as always.
+///
+/// A passage of a website is left until it is kept or edited.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SchedulePlannedDrafts {
@@ -305,6 +315,8 @@ pub enum PlanProblem {
     NoOtherWording,
     #[error("This post needs your review. Settle its warnings. If it has none, edit or keep it.")]
     NeedsReview,
+    #[error("This draft is a passage from your website or facts. Keep or edit it first.")]
+    StartingPoint,
     #[error("“{found}” contradicts your facts. Correct the post, or schedule it in the editor.")]
     Contradiction { found: String },
     #[error("Another post is scheduled for the same time. Move one of them.")]

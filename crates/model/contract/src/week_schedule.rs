@@ -51,6 +51,8 @@ pub enum Hold {
     Client,
     /// It has a warning that a person must settle.
     Warning,
+    /// It is a passage that nobody has kept or edited.
+    StartingPoint,
     /// A rule refuses it, such as a network's limit, or its time is taken or has passed.
     Rule,
     /// Its Reel is still being made.

@@ -49,7 +49,7 @@ fn use_doubts() -> Option<BTreeMap<PostId, &'static str>> {
     for draft in &planned.data.unwrap_or_default().drafts {
         if !draft.contradictions.is_empty() {
             doubts.insert(draft.post, t.contradicts_facts());
-        } else if draft.needs_review() || !draft.problems.is_empty() {
+        } else if draft.needs_review() || draft.is_starting_point() || !draft.problems.is_empty() {
             doubts.insert(draft.post, t.needs_review());
         }
     }

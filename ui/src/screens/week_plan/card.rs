@@ -19,7 +19,7 @@ use super::tile::reel;
 use super::tile::time::PostTime;
 use super::warnings::{Warning, marked, unsourced_words};
 use crate::backend::{use_query, use_query_if};
-use crate::components::{Glyph, Icon, Menu, MenuItem, Status, UnlessPosted, networks};
+use crate::components::{Button, Glyph, Icon, Menu, MenuItem, Status, UnlessPosted, networks};
 use crate::files::{files_of, hang_over};
 use crate::frame::context::{Bound, Toaster, use_commands, use_frame};
 use crate::i18n::Texts;
@@ -186,7 +186,8 @@ pub fn Card(props: &Props) -> Html {
         notes.extend((draft.at <= clock.now).then(|| t.passed().to_owned()));
     }
     let is_missed = !props.scheduled && !draft.missed_by_edit().is_empty();
-    let is_doubted = !open.is_empty() || !draft.contradictions.is_empty() || draft.needs_review();
+    let is_starting_point = !props.scheduled && draft.is_starting_point();
+    let is_doubted = !open.is_empty() || !draft.contradictions.is_empty() || draft.needs_review() || is_starting_point;
     let has_passed = (checks.is_some() || props.scheduled) && !is_doubted;
     let in_checked = html! {
         <>
@@ -259,6 +260,12 @@ pub fn Card(props: &Props) -> Html {
                 if draft.text.trim().is_empty() { <p class="planned-topic" dir="auto">{ title(draft) }</p> }
                 <>{ for captions }</>
             </div>
+            if is_starting_point && is_ready {
+                <div class="sm planned-start">
+                    <p>{ if draft.topic.url.is_empty() { texts.post_tile.from_facts() } else { texts.post_tile.from_website() } }</p>
+                    if may_edit { <Button icon={Icon::Thumb} onclick={props.act.reform(move |_: MouseEvent| (post, Act::Keep))}>{ t.keep() }</Button> }
+                </div>
+            }
             if asks_for_change {
                 <div class="sm planned-client">
                     { props.clients.answer(post) }

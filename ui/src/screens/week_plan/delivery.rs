@@ -105,14 +105,17 @@ fn who_posts(automatic: Option<&Share<'_>>, too_far: usize, manual: Option<&Shar
     by_itself.into_iter().chain(by_owner).collect()
 }
 
-/// Names what scheduling leaves out, and leads there: the first post to fix, and each Reel that is being made.
+/// Names what scheduling leaves out, and leads there: the first post to fix, the first to keep, and each Reel that is being made.
 fn left_out(scheduling: &Scheduling, clients: &ClientMarks, texts: &'static Texts, clock: &Clock) -> Html {
     let t = &texts.week_bar;
-    let (reels, to_fix): (Vec<_>, Vec<_>) = scheduling.held.iter().partition(|(_, held)| held.hold == Hold::Rendering);
+    let (reels, others): (Vec<_>, Vec<_>) = scheduling.held.iter().partition(|(_, held)| held.hold == Hold::Rendering);
+    let (to_keep, to_fix): (Vec<_>, Vec<_>) =
+        others.into_iter().partition(|(_, held)| held.hold == Hold::StartingPoint);
     let button = |(index, (draft, held)): (usize, &(PlannedDraftView, HeldDraft))| {
         let day = texts.time.weekday(clock.local(draft.at).date());
         let (icon, words) = match held.hold {
             Hold::Rendering => (Icon::Clock, texts.reels.waits(day)),
+            Hold::StartingPoint => (Icon::Thumb, t.starting_points(to_keep.len())),
             _ if to_fix.len() > 1 => (Icon::Warning, t.need_fixes(to_fix.len())),
             Hold::Client if clients.is_changed_since_rejection(draft.post) => (Icon::Warning, t.awaits_client(day)),
             Hold::Client => (Icon::Warning, t.awaits_change(day)),
@@ -125,7 +128,7 @@ fn left_out(scheduling: &Scheduling, clients: &ClientMarks, texts: &'static Text
             </button>
         }
     };
-    to_fix.first().into_iter().chain(&reels).copied().enumerate().map(button).collect()
+    to_fix.first().into_iter().chain(to_keep.first()).chain(&reels).copied().enumerate().map(button).collect()
 }
 
 #[derive(Properties, PartialEq)]

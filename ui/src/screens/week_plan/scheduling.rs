@@ -78,7 +78,9 @@ pub fn use_scheduling(persona: PersonaId, drafts: &[PlannedDraftView]) -> Schedu
     for draft in drafts {
         match week.held.iter().find(|held| held.post == draft.post) {
             Some(why) => held.push((draft.clone(), why.clone())),
-            None if week.ready.contains(&draft.post) || !draft.needs_review() => ready.push(draft.clone()),
+            None if week.ready.contains(&draft.post) || !(draft.needs_review() || draft.is_starting_point()) => {
+                ready.push(draft.clone())
+            }
             None => {}
         }
     }

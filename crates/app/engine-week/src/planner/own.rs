@@ -6,7 +6,7 @@ use assistant::week::looks::{BESIDE_PHOTO_MAX, Picture};
 use assistant::week::{Post, Week};
 use contract::ApiError;
 use contract::assistant::Source;
-use contract::week_plan::{PictureKind, Topic, TopicKind};
+use contract::week_plan::{Topic, TopicKind};
 use domain::Reject;
 use domain::document::news::News;
 use domain::document::planned_draft::Format;
@@ -64,7 +64,7 @@ pub struct OwnWords {
     pub reason: String,
     /// By default, the home page.
     pub link: String,
-    /// The best first. Without any, it gets a card, with a photo of its subject if the library has one.
+    /// The best first. Without any, it gets a card.
     pub photos: Vec<MediaId>,
     pub format: Option<Format>,
     /// It goes out on this day or shortly before it. By default, it gets the next free slot.
@@ -106,8 +106,7 @@ pub async fn draft_own_words(call: &Call, persona: PersonaId, all: Vec<OwnWords>
         let slot = planner.slot_for(&own, &mut free, &taken);
         let place = Place { slot: slot.ok_or(Reject::NotFound)?, entry: None };
         taken.push(place.slot.at);
-        let fitting = if own.photos.is_empty() { planner.take_photo(&own.topic()) } else { None };
-        let (post, undo) = planner.put_own(own, fitting, &place, &week, &writer).await?;
+        let (post, undo) = planner.put_own(own, &place, &week, &writer).await?;
         planner.times.extend([place.slot.when.local]);
         planner.history.extend(stored::find(engine, post).await?);
         result.posts.push(post);
@@ -254,7 +253,7 @@ impl Planner {
         let body = topic.source.text.split_once("\n\n").filter(|(first, _)| first.starts_with(&topic.source.title));
         let body = body.and_then(|(_, rest)| rest.split("\n\n").next());
         body.unwrap_or(&topic.source.text).clone_into(&mut below.source.text);
-        let mut slide = card(&below, &headline, &self.language);
+        let mut slide = card(&below, &headline);
         if let Some(body) = body.filter(|body| slide.template == "statement" && body.chars().count() <= ON_CARD_MAX) {
             slide.fields.insert("text".to_owned(), body.to_owned());
         }
@@ -291,12 +290,11 @@ impl Planner {
         Ok(None)
     }
 
-    /// Without photos of its own, it gets a card with the one that is `fitting`.
+    /// Without photos of its own, it gets a card.
     #[boxed::boxed]
     async fn put_own(
         &self,
         own: OwnWords,
-        fitting: Option<MediaId>,
         place: &Place,
         week: &Week,
         writer: &Writer,
@@ -306,8 +304,7 @@ impl Planner {
         (post.format, post.day) = (own.format, Some(place.slot.day()));
         post.card = self.own_card(&topic, own.kind, own.format, writer);
         let (slides, _) = post.slides(false);
-        let mut picture = Picture::of_card(slides.into_iter().next().unwrap_or_default(), fitting);
-        picture.bare = fitting.filter(|_| self.avoids(PictureKind::Card));
+        let mut picture = Picture::of_card(slides.into_iter().next().unwrap_or_default(), None);
         picture.design.variation = self.times.variation(place.slot.when.local);
         let photos: Vec<Image> =
             own.photos.into_iter().take(PHOTOS_MAX).map(|media| Image { media, alt: String::new() }).collect();

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use assistant::topics::{self, Photos};
 use assistant::week::Photo;
 use contract::ApiError;
 use domain::document::brand::Brand;
@@ -13,7 +12,6 @@ use domain::id::MediaId;
 use domain::job::plus;
 use domain::media::{Media, MediaType};
 use domain::post::Post;
-use engine_core::blocking::blocking;
 use engine_core::dispatch::Call;
 use engine_core::errors::storage;
 use engine_media::library::notes::described;
@@ -125,20 +123,9 @@ fn is_photo(file: &Media) -> bool {
         && file.owners.privacy.is_none()
 }
 
-/// What the rules choose from: the free photos that have alt text or came from the website.
-#[boxed::boxed]
-pub(super) async fn for_rules(usable: &[Usable], language: &str) -> Result<Photos, ApiError> {
-    let photo = |Usable { file, found, .. }: &Usable| {
-        let name = file.name.rsplit_once('.').map_or(file.name.as_str(), |(name, _)| name).replace(['-', '_'], " ");
-        let context = found.as_ref().map(|photo| photo.context.clone()).unwrap_or_default();
-        let description = format!("{}\n{name}\n{}", file.alt, file.tags.join(", "));
-        topics::Photo { media: file.id, description, context }
-    };
-    let known: Vec<_> = usable.iter().filter(|one| one.is_free && !one.is_undescribed()).map(photo).collect();
-    let language = language.to_owned();
-    let mut photos = blocking(move || Photos::new(&known, &language)).await?;
-    usable.iter().filter_map(|one| one.found.as_ref()).for_each(|found| photos.set_page(found.media, &found.page));
-    Ok(photos)
+/// What a passage's photo is chosen from: the website's free photos.
+pub(super) fn for_rules(usable: Vec<Usable>) -> Vec<WebsitePhoto> {
+    usable.into_iter().filter(|one| one.is_free).filter_map(|one| one.found).collect()
 }
 
 /// All photos with their numbers. Of two with one number, the older one keeps it.

@@ -1,5 +1,6 @@
 //! Gives a draft its picture: a card in the persona's look, with a photo if there is one.
 
+use assistant::by_rules::photo_of;
 use assistant::shortened;
 use assistant::topics::card;
 use assistant::week::Week;
@@ -89,21 +90,17 @@ impl Planner {
     /// A topic with a photo makes a better post.
     pub(super) fn photo_bonus(&self, topic: &Topic) -> i32 {
         match (self.avoids(PictureKind::Photo), self.avoids(PictureKind::Card)) {
-            (false, _) if self.library.best(&topic.source).is_none() => 0,
+            (false, _) if photo_of(topic, &self.library).is_none() => 0,
             (false, false) => 10,
             (false, true) => 25,
             (true, _) => 0,
         }
     }
 
-    /// The library's photo for this topic, which no later topic gets.
+    /// The photo in this passage's own box, which no later topic gets.
     pub(super) fn take_photo(&mut self, topic: &Topic) -> Option<MediaId> {
-        let photos = &self.library;
-        let photo = photos
-            .best(&topic.source)
-            .or_else(|| photos.general(topic))
-            .filter(|_| !self.avoids(PictureKind::Photo))?;
-        self.library.remove(photo);
+        let photo = photo_of(topic, &self.library).filter(|_| !self.avoids(PictureKind::Photo))?;
+        self.library.retain(|other| other.media != photo);
         Some(photo)
     }
 
@@ -118,7 +115,7 @@ impl Planner {
     ) -> Result<Picture, ApiError> {
         let own = self.idea_photo(topic).await?;
         let headline = if headline.trim().is_empty() { topic.source.title.as_str() } else { headline };
-        let mut picture = Picture::of_card(card(topic, headline, &self.language), own.or(fitting));
+        let mut picture = Picture::of_card(card(topic, headline), own.or(fitting));
         picture.bare = own;
         if self.avoids(PictureKind::Card) {
             picture.bare = own.or(fitting);
@@ -145,8 +142,7 @@ impl Planner {
         free.retain(|one| one.is_free && !self.avoids(PictureKind::Photo));
         // their order must not depend on an earlier import of the same answer
         free.sort_by_key(|one| one.file.id);
-        let by_rule = photos::for_rules(&free, &self.language).await?;
-        let spare = Spare { media: free.iter().map(|one| one.file.id).collect(), by_rule };
+        let spare = Spare { media: free.iter().map(|one| one.file.id).collect() };
 
         let mut wanted = Vec::new();
         for Placed { place, post, checked } in placed {

@@ -156,6 +156,9 @@ async fn obstacle(call: &Call, entry: &Entry, others: &[Entry]) -> Result<Option
     if view.needs_review() {
         return Ok(Some((Hold::Warning, PlanProblem::NeedsReview.into())));
     }
+    if view.is_starting_point() {
+        return Ok(Some((Hold::StartingPoint, PlanProblem::StartingPoint.into())));
+    }
     if !view.kept {
         let batch: Vec<_> = others.iter().map(|other| other.post.draft.clone()).collect();
         if let Some(error) = review_needed(&call.engine, Some(entry.post.id), &entry.post.draft, &batch).await? {

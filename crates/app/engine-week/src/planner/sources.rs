@@ -2,7 +2,7 @@
 
 use assistant::by_rules::{FactText, Recent, choose, related, topics_of_facts};
 use assistant::shortened;
-use assistant::topics::{Candidate, Standing, has_word_lists, last_day};
+use assistant::topics::{Candidate, SoldOut, last_day};
 use contract::ApiError;
 use contract::analytics::Filter;
 use contract::assistant::Source;
@@ -117,7 +117,9 @@ impl Planner {
                 None if chosen.mentioned => t.reason_mentioned().to_owned(),
                 None => t.reason_fresh().to_owned(),
             };
-            Some(Topic { reason, ..chosen.topic })
+            // a writer's post about an article has the same candidate
+            let is_passage = chosen.topic.is_passage || chosen.topic.kind == TopicKind::Article;
+            Some(Topic { reason, is_passage, ..chosen.topic })
         };
         Ok(chosen.into_iter().zip(days).map(topic).collect())
     }
@@ -129,11 +131,12 @@ impl Planner {
             return Ok(Vec::new());
         }
         let (facts, articles) = tokio::join!(Box::pin(self.fact_topics(day)), Box::pin(self.articles()));
-        let (mut all, standing) = facts?;
+        let (mut all, sold_out) = facts?;
         Box::pin(self.add_top_posts(&mut all, day)).await?;
         self.add_audience_topics(&mut all);
-        standing.restrict(&mut all, &self.language);
-        self.say_unchecked(&mut all, &standing);
+        all.retain(|Candidate { topic: Topic { origin, source, .. }, .. }| {
+            [origin, &source.title, &source.text].into_iter().all(|text| sold_out.named_in(text).is_none())
+        });
         all.extend(articles);
         all.extend(Box::pin(self.ideas()).await?);
         all.extend(Box::pin(self.campaigns_and_trends()).await?);
@@ -146,26 +149,11 @@ impl Planner {
         Ok(all)
     }
 
-    /// Adds to the reason of each topic from a page what the word lists couldn't tell about it.
-    fn say_unchecked(&self, all: &mut [Candidate], standing: &Standing) {
-        let t = self.call.engine.texts().week_plan;
-        let remark = match (has_word_lists(&self.language), standing.has_other_notice()) {
-            (false, _) => t.reason_language_unchecked(),
-            (true, true) => t.reason_notice_unchecked(),
-            (true, false) => return,
-        };
-        for Candidate { topic, .. } in all.iter_mut().filter(|one| !one.topic.url.is_empty()) {
-            topic.reason = format!("{} {remark}", topic.reason).trim_start().to_owned();
-        }
-    }
-
-    /// With what the facts say about the whole business.
-    async fn fact_topics(&self, day: Date) -> Result<(Vec<Candidate>, Standing), ApiError> {
+    async fn fact_topics(&self, day: Date) -> Result<(Vec<Candidate>, SoldOut), ApiError> {
         let Some(persona) = self.call.persona() else { return Ok(Default::default()) };
         let (engine, language) = (&*self.call.engine, self.language.clone());
         let zone = engine.time_zone();
         let today = zone.to_datetime(engine.now()).date();
-        let name = self.call.chosen.as_ref().map(|persona| persona.text.name.clone()).unwrap_or_default();
         let (mut stored, home) = (facts(&self.call).await?, self.website.url.clone());
         let events = super::events::take_topics(engine, persona, &mut stored, &language, day).await?;
         stored.retain(|fact| fact.text.kind != FactKind::Avoid);
@@ -173,21 +161,23 @@ impl Planner {
         let find = move || {
             // news has a draft of its own
             let news = CurrentNews::take(&mut stored, today, &business);
-            let standing = Standing::of(stored.iter().map(|fact| fact.text.text.as_str()), &language, today);
+            let sold_out = SoldOut::of(stored.iter().map(|fact| fact.text.text.as_str()));
             stored.retain(|fact| language_of(&fact.text.text).is_none_or(|found| found == language));
             let texts = stored.iter().map(|Typed { id, text: fact, updated_at, .. }| {
                 let page = if fact.source.starts_with("http") { fact.source.as_str() } else { "" };
+                let url = if *id == Website::description_id(persona) { home.as_str() } else { page };
                 FactText {
                     title: &fact.title,
-                    url: if *id == Website::description_id(persona) { &home } else { page },
+                    url,
+                    is_typed: fact.source.is_empty() && url.is_empty(),
                     stored: zone.to_datetime(*updated_at).date(),
                     text: &fact.text,
                 }
             });
-            let mut topics = topics_of_facts(&name, &texts.collect::<Vec<_>>(), &language, day);
+            let mut topics = topics_of_facts(&texts.collect::<Vec<_>>(), &language, day);
             topics.extend(events);
             postpone_contradicted(&mut topics, &news, day);
-            (topics, standing)
+            (topics, sold_out)
         };
         blocking(find).await
     }

@@ -6,14 +6,10 @@ use domain::document::plan_memory::Lesson;
 use domain::document::planned_draft::{Topic, TopicKind};
 use jiff::civil::DateTime;
 
-use crate::topics::prose::is_subject;
-use crate::topics::shape::Shape;
+use crate::topics::prose::is_generic;
 use crate::topics::{Candidate, Keywords, keywords, shared};
 
-/// Of seven posts, at most this many have a price, quote somebody, portray somebody, or are only a subject to write about.
-const OFFERS_MAX: usize = 3;
-const QUOTATIONS_MAX: usize = 2;
-const PORTRAITS_MAX: usize = 2;
+/// Of seven posts, at most this many are only a subject to write about.
 const PROMPTS_MAX: usize = 2;
 
 /// A post, or a topic that was proposed, which the plan must not repeat.
@@ -43,26 +39,12 @@ struct Open {
     /// Without the words that many candidates share.
     words: Words,
     score: i32,
-    shape: Option<Shape>,
 }
 
 impl Open {
     /// A subject that nobody asked for, with no words to post.
     const fn is_prompt(&self) -> bool {
         self.candidate.topic.needs_writing && matches!(self.candidate.topic.kind, TopicKind::Fact | TopicKind::Audience)
-    }
-
-    /// What it shares its limit with, and how many of those `slots` may get.
-    const fn limit(&self, slots: usize) -> Option<(Option<Shape>, usize)> {
-        let of_seven = match self.shape {
-            Some(Shape::Offer) => OFFERS_MAX,
-            Some(Shape::Quotation) => QUOTATIONS_MAX,
-            Some(Shape::Person) => PORTRAITS_MAX,
-            Some(Shape::Hours) => 1,
-            None if self.is_prompt() => PROMPTS_MAX,
-            _ => return None,
-        };
-        Some((self.shape, (of_seven * slots).div_ceil(7)))
     }
 
     /// Lowers the score if the other text touches on this topic. Returns false if the topic would repeat it.
@@ -110,11 +92,10 @@ fn open(candidates: Vec<Candidate>, lessons: &[Lesson], language: &str) -> Vec<O
         let learned = |lesson: Lesson, points: i32| if lessons.contains(&lesson) { points } else { 0 };
         let learned = learned(Lesson::MoreOf { kind: *kind }, 25) + learned(Lesson::LessOf { kind: *kind }, -100);
         let (words, score) = (Words::of(&source.title, &source.text, language), weights(*kind).0 + learned);
-        let shape = Shape::of_topic(&candidate.topic, language);
-        Open { score: score + candidate.quality, candidate, words, shape }
+        Open { score: score + candidate.quality, candidate, words }
     });
     let mut open: Vec<Open> = scored.collect();
-    open.retain(|one| !one.is_prompt() || is_subject(&one.candidate.topic.source.title));
+    open.retain(|one| !one.is_prompt() || !is_generic(&one.candidate.topic.source.title));
     let mut counts = BTreeMap::<String, usize>::new();
     for word in open.iter().flat_map(|one| &one.words.all) {
         *counts.entry(word.clone()).or_default() += 1;
@@ -140,21 +121,17 @@ pub fn choose(
         open.retain_mut(|one| one.survives(other, &theirs));
     };
     recent.iter().for_each(|other| exclude(&mut open, other));
-    let mut counts = BTreeMap::<Option<Shape>, usize>::new();
+    let mut prompts_left = (PROMPTS_MAX * slots.len()).div_ceil(7);
     let mut take = |open: &mut Vec<Open>, at: usize| {
         let taken = open.remove(at);
         let Topic { kind, source, origin, .. } = &taken.candidate.topic;
         let text = format!("{}\n{}", source.text, source.link);
         exclude(open, &Recent { title: source.title.clone(), text, is_scheduled: false });
-        if let Some(limit @ (shape, most)) = taken.limit(slots.len()) {
-            let count = counts.entry(shape).or_default();
-            *count += 1;
-            open.retain(|one| *count < most || one.limit(slots.len()) != Some(limit));
-        }
-        for Open { candidate: Candidate { topic, .. }, score, shape, .. } in open {
+        prompts_left = prompts_left.saturating_sub(usize::from(taken.is_prompt()));
+        open.retain(|one| prompts_left > 0 || !one.is_prompt());
+        for Open { candidate: Candidate { topic, .. }, score, .. } in open {
             *score -= if topic.kind == *kind { weights(*kind).1 } else { 0 };
-            *score -= if topic.origin == *origin && !origin.is_empty() { 4 } else { 0 };
-            *score -= if *shape == taken.shape && shape.is_some() { 5 } else { 0 };
+            *score -= if topic.origin == *origin && !origin.is_empty() { 6 } else { 0 };
         }
         taken
     };
@@ -169,11 +146,11 @@ pub fn choose(
             *place = open.iter().position(is_due).map(|at| take(&mut open, at));
         }
     }
-    let mut previous: Option<(TopicKind, Option<Shape>)> = None;
+    let mut previous: Option<TopicKind> = None;
     for (slot, place) in slots.iter().zip(&mut chosen) {
         let score = |one: &Open| {
             let is_soon = one.candidate.days_left(slot.date()).is_some();
-            let follows_its_like = previous == Some((one.candidate.topic.kind, one.shape));
+            let follows_its_like = previous == Some(one.candidate.topic.kind);
             (!one.is_prompt(), one.score + if is_soon { 25 } else { 0 } - if follows_its_like { 8 } else { 0 })
         };
         let fitting = open.iter().enumerate().filter(|(_, one)| one.candidate.fits(slot.date()));
@@ -182,7 +159,7 @@ pub fn choose(
         if place.is_none() {
             *place = best.map(|at| take(&mut open, at));
         }
-        previous = place.as_ref().map(|one| (one.candidate.topic.kind, one.shape));
+        previous = place.as_ref().map(|one| one.candidate.topic.kind);
     }
     chosen.into_iter().map(|one| Some(one?.candidate)).collect()
 }

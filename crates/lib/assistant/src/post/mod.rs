@@ -53,8 +53,8 @@ impl<'a> Assignment<'a> {
         let Source { title, text, .. } = &topic.source;
         // an item of a price list begins with its name
         let text = text.strip_prefix(&format!("{title} | ")).unwrap_or(text);
-        // "About us" says nothing in a post, and a paragraph's title is only its beginning
-        let adds_nothing = is_generic(title) || text.starts_with(title.trim_end_matches('…'));
+        // "About us" says nothing in a post, and the title of a paragraph or a row is only its beginning
+        let adds_nothing = is_generic(title) || text.lines().any(|line| line.starts_with(title.trim_end_matches('…')));
         let title = if adds_nothing && !text.is_empty() { "" } else { title.as_str() };
         brief.source = Source { title: cleaned(title), text: cleaned(text), link: String::new() };
         brief.language = brief.language.or_else(|| (brief.detect_language)(&brief.source.text));

@@ -7,7 +7,7 @@ use meaning::{Kind, Value};
 use super::Assignment;
 use crate::check::{Judged, judge};
 use crate::links::split_tail;
-use crate::topics::shape::quotation;
+use crate::topics::prose::quotation;
 use crate::voice::is_emoji;
 use crate::words::{cut, is_near_copy, stems, words};
 use crate::{Target, answer};

@@ -15,15 +15,6 @@ const NEAR: usize = 6;
 /// Words that make a past date part of a story.
 const HISTORY: &str = "since, founded, established, opened, born, won, seit, gegründet, eröffnet, gewonnen, fundad*, \
     depuis, fondé*, desde, créé*, sinds, dal, began, started";
-type MonthAndDay = (i8, i8);
-/// Holidays, with the first and the last day for posts about them.
-const HOLIDAYS: [(&str, MonthAndDay, MonthAndDay); 5] = [
-    ("christmas, xmas, advent, weihnacht*, advents*, navidad, noël", (11, 1), (12, 25)),
-    ("new year s eve, silvester*, nochevieja, réveillon", (12, 1), (12, 31)),
-    ("valentine*, valentins*, san valentín, saint valentin", (1, 20), (2, 14)),
-    ("easter, ostern, osterbrunch, pascua, pâques, páscoa", (3, 1), (4, 25)),
-    ("halloween", (10, 1), (10, 31)),
-];
 
 /// The last day that a text is about, if it has one. `stored` is when the text was read or written, and settles missing years.
 pub fn last_day(text: &str, language: &str, stored: Date) -> Option<Date> {
@@ -44,44 +35,12 @@ pub fn last_day(text: &str, language: &str, stored: Date) -> Option<Date> {
     days.max().filter(|last| *last >= stored || !Phrases::of(text).has(HISTORY))
 }
 
-/// Whether a text is about another time of the year: it names only months that aren't near, or a holiday that isn't, or its
-/// title names a year that is over.
-pub fn is_out_of_season(title: &str, text: &str, language: &str, day: Date) -> bool {
-    let whole = format!("{title}\n{text}");
-    let (phrases, now) = (Phrases::of(&whole), (day.month(), day.day()));
-    if HOLIDAYS.iter().any(|(words, first, last)| phrases.has(words) && !(*first..=*last).contains(&now)) {
-        return true;
-    }
-    if names_past_year(title, day) {
-        return true;
-    }
-    let values = meaning::values(&whole, Some(language));
-    let months = values.iter().filter_map(|fact| match fact.value {
-        Value::Date { month, day: None, .. } if year_of(&values, fact).is_none() => i8::try_from(month).ok(),
-        _ => None,
-    });
-    let ahead = |from: i8, to: i8| (to - from).rem_euclid(12);
-    let is_near = match months.collect::<Vec<_>>().as_slice() {
-        [] => true,
-        [only] => ahead(day.month(), *only) <= 3,
-        [first, .., last] => ahead(*first, day.month()) <= ahead(*first, *last) || ahead(day.month(), *first) == 1,
-    };
-    !is_near && !phrases.has(HISTORY)
-}
-
 /// Whether the latest year that a text names is over, and the text isn't telling a story.
 pub(crate) fn names_past_year(text: &str, day: Date) -> bool {
     let numbers = text.split(|letter: char| !letter.is_ascii_digit()).filter(|number| number.len() == 4);
     let years = numbers.filter_map(|number| number.parse::<i16>().ok());
     let latest = years.filter(|year| (day.year() - PAST_YEARS..day.year() + PAST_YEARS).contains(year)).max();
     latest.is_some_and(|year| year < day.year()) && !Phrases::of(text).has(HISTORY)
-}
-
-/// Whether each day that a text names has its year or its weekday.
-pub(crate) fn is_surely_dated(text: &str, language: &str) -> bool {
-    let values = meaning::values(text, Some(language));
-    let mut days = values.iter().filter(|fact| matches!(fact.value, Value::Date { day: Some(_), .. }));
-    days.all(|fact| year_of(&values, fact).is_some() || weekdays_of(&values, fact).is_some())
 }
 
 fn weekdays_of(values: &[Fact], of: &Fact) -> Option<u8> {

@@ -1,20 +1,18 @@
-//! What both planners know about a topic: its shape, its dates, whether it still holds, and the picture that shows it.
+//! What both planners know about a topic: its dates, whether it still holds, and its card.
 
 mod candidate;
+mod card;
 pub(crate) mod dates;
+mod page_state;
 pub(crate) mod phrases;
-mod pictures;
 pub(crate) mod prose;
-pub(crate) mod shape;
-mod standing;
 
 use std::collections::BTreeSet;
 
 pub use candidate::Candidate;
-pub use dates::{is_out_of_season, last_day};
-pub use pictures::{Photo, Photos, card};
-pub use shape::format_of;
-pub use standing::{Standing, is_old_article};
+pub use card::card;
+pub use dates::last_day;
+pub use page_state::{SoldOut, is_old_article};
 
 pub(crate) type Keywords = BTreeSet<String>;
 

@@ -43,14 +43,6 @@ impl Phrases {
         list(name).any(|phrase| self.find(phrase).is_some_and(|at| at < end))
     }
 
-    /// Whether a word of the list `first` is followed, within `count` words, by one of the list `second`.
-    pub fn has_close(&self, first: &str, second: &str, count: usize) -> bool {
-        let words: Vec<&str> = self.0.split_whitespace().collect();
-        let is_in = |name: &str, word: &str| list(name).any(|listed| listed == word);
-        let starts = words.iter().enumerate().filter(|(_, word)| is_in(first, word));
-        starts.flat_map(|(at, _)| words.iter().skip(at + 1).take(count)).any(|word| is_in(second, word))
-    }
-
     /// Its words before a phrase of the list, if it ends with one.
     pub fn without_last(&self, name: &str) -> Option<Self> {
         let words = self.0.trim_end();
@@ -64,10 +56,6 @@ impl Phrases {
     /// Whether it has all of the other's words, in a row.
     pub fn contains(&self, other: &Self) -> bool {
         !other.is_empty() && self.0.contains(&other.0)
-    }
-
-    pub fn starts_with(&self, other: &Self) -> bool {
-        !other.is_empty() && self.0.starts_with(&other.0)
     }
 
     pub fn is_empty(&self) -> bool {

@@ -19,7 +19,7 @@ use super::values::Values;
 use super::{Post, Week, calendar, findings, marks};
 use crate::check::{is_garbled, wrong_language};
 use crate::links::References;
-use crate::topics::{Standing, last_day};
+use crate::topics::{SoldOut, last_day};
 use crate::words::{cut, is_near_copy, shortened};
 
 /// Each stays until its words go, so more are kept than are shown at once.
@@ -57,7 +57,7 @@ pub struct Checker<'a> {
     general: String,
     /// The links, addresses and mentions that the business itself gives.
     references: References,
-    standing: Standing,
+    sold_out: SoldOut,
 }
 
 impl std::fmt::Debug for Checker<'_> {
@@ -80,8 +80,8 @@ impl<'a> Checker<'a> {
         });
         let references = References::of(&given.chain([week.site.as_str()]).collect::<Vec<_>>().join("\n"));
         let texts = week.sources.iter().map(|source| source.topic.source.text.as_str());
-        let standing = Standing::of(texts, week.language().unwrap_or("en"), week.today);
-        Self { week, index: Index::new(&week.sources, &own), own, general, references, standing }
+        let sold_out = SoldOut::of(texts);
+        Self { week, index: Index::new(&week.sources, &own), own, general, references, sold_out }
     }
 
     /// `day` is when it goes out. `others` are the plan's earlier posts.
@@ -249,7 +249,7 @@ impl<'a> Checker<'a> {
 
     /// The problem quotes the line that marks the product in the facts.
     fn sold_out(&self, words: &str) -> Option<Problem> {
-        let name = self.standing.sold_out_in(words)?;
+        let name = self.sold_out.named_in(words)?;
         let state = PageState { sold_out: vec![name.to_owned()], ..PageState::default() };
         Some(Problem::Changed { from: cut(&state.mark(""), 100), to: cut(name, 100) })
     }

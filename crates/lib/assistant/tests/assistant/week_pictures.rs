@@ -1,6 +1,5 @@
 //! Which photo and which words a writer's posts show.
 
-use assistant::topics::{self, Photos};
 use assistant::week::looks::{Picture, Remarks, Spare, Wanted, pictures};
 use assistant::week::{Checker, Photo, Plan, Week};
 use domain::assist::Problem;
@@ -48,11 +47,7 @@ fn pictures_of(above: Value, posts: Value) -> Vec<Picture> {
     let checker = Checker::new(&week);
     let topics: Vec<_> = plan.posts.iter().map(|post| checker.check(post, week.today, &[]).topic).collect();
     let wanted = plan.posts.iter().zip(&topics).map(|(post, topic)| Wanted { post, topic, own_photo: None });
-    let known =
-        |one: &Photo| topics::Photo { media: one.media, description: String::new(), context: one.context.clone() };
-    let mut by_rule = Photos::new(&Vec::from_iter(week.photos.iter().map(known)), "en");
-    week.photos.iter().for_each(|photo| by_rule.set_page(photo.media, &photo.page));
-    let spare = Spare { media: week.photos.iter().map(|photo| photo.media).collect(), by_rule };
+    let spare = Spare { media: week.photos.iter().map(|photo| photo.media).collect() };
     pictures(&week, &Remarks::of(&plan), spare, &Vec::from_iter(wanted))
 }
 
@@ -151,15 +146,6 @@ fn a_persons_card_gets_no_backdrop_and_both_briefs_say_so() {
     for brief in [week().brief(), short.brief()] {
         assert!(brief.contains("reads as its caption") && brief.contains("takes no backdrop"), "{brief}");
     }
-}
-
-#[test]
-fn without_a_list_only_a_post_about_the_business_borrows() {
-    let about = json!({ "title": "Our story", "support": ["We opened in Whitby in 2011. We don’t deliver."] });
-    let product = json!({ "title": "Spelt loaf", "support": ["Spelt loaf | £4.50"] });
-    let posts = json!([product, about]);
-    assert_eq!(covers(&pictures_of(json!({ "poor": [SHOP, OVEN] }), posts.clone())), [None, Some(FLOUR)]);
-    assert_eq!(covers(&pictures_of(json!({ "general": [] }), posts)), [None, None]);
 }
 
 #[test]

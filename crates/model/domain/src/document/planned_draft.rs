@@ -56,6 +56,9 @@ pub struct Topic {
     pub reason: String,
     /// The source is a note or someone else's text, so its words can't be published as they are.
     pub needs_writing: bool,
+    /// Code took it out of a page or a file, and no writer chose it. Its draft waits until a person keeps or edits it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_passage: bool,
     pub idea: Option<IdeaId>,
     pub campaign: Option<DocumentId>,
     /// The fact of the owner's item that it tells of.

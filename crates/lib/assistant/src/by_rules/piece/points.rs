@@ -6,7 +6,7 @@ use super::Piece;
 use crate::links::References;
 use crate::sentences::split;
 use crate::topics::phrases::Phrases;
-use crate::topics::prose::{is_generic, is_question, is_title, is_whole};
+use crate::topics::prose::{TITLE_MAX, is_generic, is_question, is_tidy, is_whole, starts_well};
 use crate::topics::{Keywords, keywords, shared};
 
 /// Characters of a passage. Its first sentence may be a little longer.
@@ -16,6 +16,7 @@ const LENGTH_MAX: usize = 260;
 const LINES_MAX: usize = 400;
 /// The most frequent words, which tell what the piece is about.
 const THEME_WORDS: usize = 10;
+const QUESTION_MAX: usize = 120;
 const ITEMS_MAX: usize = 3;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -37,6 +38,12 @@ struct Scored {
 fn is_free(text: &str) -> bool {
     let references = References::of(text);
     references.links.is_empty() && references.mentions.is_empty() && !Phrases::of(text).has_listed("elsewhere")
+}
+
+/// Whether a heading can be a post's first line.
+fn is_title(text: &str) -> bool {
+    let limit = if is_question(text) { QUESTION_MAX } else { TITLE_MAX };
+    text.chars().count() <= limit && starts_well(text) && is_tidy(text) && is_free(text) && !is_generic(text)
 }
 
 /// Whether it refers to nothing before it.
@@ -169,8 +176,7 @@ impl Piece {
                 // within a paragraph, a sentence must say more clearly what it is about
                 let from = |start: usize| {
                     let opening = keywords(sentences.get(start)?, language);
-                    let is_lead =
-                        number == 0 && start == 0 && named.len() > 1 && is_title(heading) && !is_generic(heading);
+                    let is_lead = number == 0 && start == 0 && named.len() > 1 && is_title(heading);
                     let needed = if is_lead { 0 } else { 1 + usize::from(start > 0 && !self.is_spoken) };
                     (opening.iter().filter(|word| theme.contains(*word) || named.contains(*word)).count() >= needed)
                         .then_some(())?;

@@ -7,7 +7,6 @@ use domain::id::MediaId;
 use meaning::Kind;
 
 use super::{Picture, Remarks, Wanted};
-use crate::topics::Photos;
 use crate::week::{Photo, Week};
 
 /// A photo that is in so many of a plan's posts isn't borrowed again.
@@ -19,8 +18,6 @@ const BACKDROP_USES_MAX: usize = 3;
 #[derive(Debug)]
 pub struct Spare {
     pub media: BTreeSet<MediaId>,
-    /// The same photos, for the rule that decides if the writer hasn't said which are general.
-    pub by_rule: Photos,
 }
 
 pub(super) struct Lender<'a> {
@@ -28,7 +25,6 @@ pub(super) struct Lender<'a> {
     /// The writer's list, without what can't be general.
     general: Option<Vec<&'a Photo>>,
     backdrops: Vec<&'a Photo>,
-    by_rule: Photos,
     /// Each photo that is shown, after its post's position.
     uses: Vec<(usize, MediaId)>,
 }
@@ -59,9 +55,7 @@ impl<'a> Lender<'a> {
             let shown = if picture.is_reel { 1 } else { picture.slides.len() };
             uses.extend(picture.slides.iter().take(shown).filter_map(|slide| Some((at, slide.photo?))));
         }
-        let Spare { media, mut by_rule } = spare;
-        let poor = remarks.poor.iter().filter_map(|number| week.photo(*number)).map(|photo| photo.media);
-        poor.chain(uses.iter().map(|(_, photo)| *photo)).for_each(|photo| by_rule.remove(photo));
+        let Spare { media } = spare;
 
         let is_portrait = |photo: &Photo| {
             posts.iter().any(|one| one.post.format == Some(Format::Person) && one.post.photo == Some(photo.number))
@@ -72,17 +66,14 @@ impl<'a> Lender<'a> {
             free.filter(|photo| !is_portrait(photo) && !is_particular(week, photo)).collect()
         };
         let general = remarks.general.as_ref().map(usable);
-        Self { posts, general, backdrops: usable(&remarks.backdrops), by_rule, uses }
+        Self { posts, general, backdrops: usable(&remarks.backdrops), uses }
     }
 
     /// A photo for the post at this position: an unused one while there is any, and never that of a neighbour. A slide with an
     /// icon is better off with that than with a repeat.
     pub(super) fn lend(&mut self, at: usize, may_repeat: bool) -> Option<MediaId> {
-        let topic = self.posts.get(at).filter(|wanted| !is_about_a_person(wanted))?.topic;
-        let media = match &self.general {
-            Some(general) => self.least_used(general, at, if may_repeat { USES_MAX } else { 1 })?,
-            None => self.by_rule.general(topic)?,
-        };
+        self.posts.get(at).filter(|wanted| !is_about_a_person(wanted))?;
+        let media = self.least_used(self.general.as_ref()?, at, if may_repeat { USES_MAX } else { 1 })?;
         Some(self.note(at, media))
     }
 
@@ -107,7 +98,6 @@ impl<'a> Lender<'a> {
     }
 
     fn note(&mut self, at: usize, media: MediaId) -> MediaId {
-        self.by_rule.remove(media);
         self.uses.push((at, media));
         media
     }
