@@ -88,6 +88,7 @@ pub(super) fn all() -> Vec<(&'static str, Value)> {
         ("confirm_plan_warning", json!({ "post": NOBODY, "words": "W", "confirmed": true })),
         ("correct_outdated_post", json!({ "post": NOBODY })),
         ("fix_plan_warning", json!({ "post": NOBODY, "words": "£1", "fix": "£2" })),
+        ("get_last_look", json!({ "persona": NOBODY })),
         ("get_second_reading", json!({ "persona": NOBODY })),
         ("import_second_reading", json!({ "persona": NOBODY, "text": "T" })),
         ("keep_planned_draft", json!({ "post": NOBODY, "kept": true })),

@@ -107,6 +107,7 @@ fn no_reading_command_shows_another_personas_part_of_the_sample() {
             "list_plan_warnings",
             "get_week_schedule",
             "get_week_reels",
+            "get_last_look",
             "get_second_reading",
             "list_plan_feedback",
             "list_questions",

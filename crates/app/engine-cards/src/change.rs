@@ -6,9 +6,10 @@ use contract::image_cards::PreviewCard;
 use contract::looks::{ChangePhoto, ChangeSlide, FitPhoto, NextDesign, PictureChanged, PreviewDesign};
 use contract::{ApiError, Code};
 use domain::Reject;
+use domain::document::draft_checks::PictureFix;
 use domain::id::{MediaId, PostId};
 use domain::image_cards::{Focus, Slide, persona_for};
-use domain::looks::Design;
+use domain::looks::{Design, Subject};
 use domain::media::Media;
 use domain::post::{Content, Draft, Image, PostStatus};
 use domain::text::fit;
@@ -43,9 +44,16 @@ fn no_slide() -> ApiError {
     bad_field("slide", "The card has no such slide. Its first slide is number 0.")
 }
 
-async fn save_card(call: &Call, mut swap: Swap, old: &Shown, recipe: Recipe) -> Result<PictureChanged, ApiError> {
+/// `reason` counts if its words stay.
+async fn save_card(
+    call: &Call,
+    mut swap: Swap,
+    old: &Shown,
+    recipe: Recipe,
+    reason: Reason,
+) -> Result<PictureChanged, ApiError> {
     let mut slides = recipe.card.slides.iter().zip(&old.recipe.card.slides);
-    let reason = if slides.all(|(new, old)| new.fields == old.fields) { Reason::Choice } else { Reason::Words };
+    let reason = if slides.all(|(new, old)| new.fields == old.fields) { reason } else { Reason::Words };
     let mut card = swap.card(call, old, recipe).await?;
     let Swapped { post, undo } = swap.save(call, reason).await?;
     card.post = post;
@@ -79,15 +87,52 @@ async fn next_design(call: &Call, command: NextDesign) -> Result<PictureChanged,
     let call = &call.for_persona(old.recipe.card.persona).await?;
     let mut recipe = old.undrawn();
     recipe.design.designs = next_designs(call, &old).await?;
-    save_card(call, swap, &old, recipe).await
+    save_card(call, swap, &old, recipe, Reason::Choice).await
 }
 
 #[handler]
 async fn change_photo(call: &Call, command: ChangePhoto) -> Result<PictureChanged, ApiError> {
+    set_photo(call, &command, Reason::Choice).await
+}
+
+async fn set_photo(call: &Call, command: &ChangePhoto, reason: Reason) -> Result<PictureChanged, ApiError> {
     match open(call, command.post).await? {
-        (swap, Some(old)) => change_photo_on_card(call, swap, &old, &command).await,
-        (swap, None) => change_own_photo(call, swap, &command).await,
+        (swap, Some(old)) => change_photo_on_card(call, swap, &old, command, reason).await,
+        (swap, None) => change_own_photo(call, swap, command, reason).await,
     }
+}
+
+/// Applies a last look's fix to one slide. That isn't the user's choice of a picture. Returns what undoes it, newest first.
+///
+/// # Errors
+/// The post has no such slide, or has no card that could do without its photo or show it whole.
+#[boxed::boxed]
+pub async fn fix_picture(call: &Call, post: PostId, slide: usize, fix: PictureFix) -> Result<Vec<u64>, ApiError> {
+    let changed = match fix {
+        PictureFix::OtherPhoto(photo) => {
+            set_photo(call, &ChangePhoto { post, photo: Some(photo), slide }, Reason::Redraw).await
+        }
+        PictureFix::NoPhoto => set_photo(call, &ChangePhoto { post, photo: None, slide }, Reason::Redraw).await,
+        PictureFix::WholePhoto => show_whole_photo(call, post, slide).await,
+    };
+    Ok(changed?.undo)
+}
+
+#[boxed::boxed]
+async fn show_whole_photo(call: &Call, post: PostId, index: usize) -> Result<PictureChanged, ApiError> {
+    let (swap, card) = open(call, post).await?;
+    let old = card.ok_or_else(no_card)?;
+    let call = &call.for_persona(old.recipe.card.persona).await?;
+    let mut recipe = old.undrawn();
+    let slide = recipe.card.slides.get_mut(index).ok_or_else(no_slide)?;
+    let photo = slide.photo.ok_or_else(no_slide)?;
+    slide.subject = Some(Subject { photo, left: 0, top: 0, right: 100, bottom: 100 });
+    slide.focus = Focus::Center;
+    if let Some(design) = recipe.design.designs.get_mut(index) {
+        design.layout = None;
+        design.framing = None;
+    }
+    save_card(call, swap, &old, recipe, Reason::Redraw).await
 }
 
 /// Whether an image has the alt text that came with its card, maybe shortened, or none.
@@ -101,6 +146,7 @@ async fn change_photo_on_card(
     mut swap: Swap,
     old: &Shown,
     command: &ChangePhoto,
+    reason: Reason,
 ) -> Result<PictureChanged, ApiError> {
     let call = &call.for_persona(old.recipe.card.persona).await?;
     let index = command.slide;
@@ -122,7 +168,7 @@ async fn change_photo_on_card(
             image.alt.clone_from(&shortened);
         }
     }
-    save_card(call, swap, old, recipe).await
+    save_card(call, swap, old, recipe, reason).await
 }
 
 #[handler]
@@ -159,7 +205,7 @@ async fn change_slide(call: &Call, command: ChangeSlide) -> Result<PictureChange
         }
     }
     *recipe.card.slides.get_mut(index).ok_or_else(no_slide)? = slide;
-    save_card(call, swap, &old, recipe).await
+    save_card(call, swap, &old, recipe, Reason::Choice).await
 }
 
 fn original(file: &Media) -> MediaId {
@@ -230,7 +276,12 @@ async fn swap_photo(
 }
 
 #[boxed::boxed]
-async fn change_own_photo(call: &Call, mut swap: Swap, command: &ChangePhoto) -> Result<PictureChanged, ApiError> {
+async fn change_own_photo(
+    call: &Call,
+    mut swap: Swap,
+    command: &ChangePhoto,
+    reason: Reason,
+) -> Result<PictureChanged, ApiError> {
     let photos = own_photos(call, &swap).await?;
     let is_first_photo = images(&swap.to.draft).next().is_none() && command.slide == 0;
     let copies = photos.get(command.slide);
@@ -249,5 +300,5 @@ async fn change_own_photo(call: &Call, mut swap: Swap, command: &ChangePhoto) ->
         Some(copies) => swap_photo(call, &mut swap, &photo, alt, copies).await?,
         None => add_photo(call, &mut swap, &photo, alt).await?,
     }
-    Ok(PictureChanged { card: None, undo: swap.save(call, Reason::Choice).await?.undo })
+    Ok(PictureChanged { card: None, undo: swap.save(call, reason).await?.undo })
 }

@@ -26,6 +26,7 @@ use domain::Reject;
 use domain::document::FieldError;
 
 pub use self::brand::Branding;
+pub use self::change::fix_picture;
 pub use self::contact_sheet::contact_sheet;
 pub use self::draw::{alt_text, described_alt_text};
 pub use self::find::cards_shown_by;

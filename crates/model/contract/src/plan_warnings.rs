@@ -1,7 +1,7 @@
-//! A planned draft's warnings, what settles each, and the second reading.
+//! A planned draft's warnings, what settles each, and the last look.
 
 use domain::assist::Problem;
-pub use domain::document::draft_checks::Cause;
+pub use domain::document::draft_checks::{Cause, PictureFix};
 use domain::id::{PersonaId, PostId};
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -20,7 +20,7 @@ pub struct ListPlanWarnings {
 pub struct PlanWarnings {
     /// In the order of `list_planned_drafts`.
     pub drafts: Vec<DraftWarnings>,
-    /// The written drafts whose meaning no second reading has checked.
+    /// The written drafts that have had no last look.
     pub unread: Vec<PostId>,
     /// Sendoff has no word lists for the persona's language, so claims, negations and weekdays weren't checked.
     pub lacks_word_lists: bool,
@@ -39,7 +39,7 @@ pub struct PlanWarning {
     pub why: Why,
     /// The words that `confirm_plan_warning` takes. `None` if truth isn't the question, as with a limit or a banned phrase.
     pub words: Option<String>,
-    /// The source's value, which `fix_plan_warning` puts in their place.
+    /// The source's value or a last look's words, which `fix_plan_warning` puts in their place. For a picture, its fix's name.
     pub fix: Option<String>,
     /// A person said that the words are true, so it no longer holds the draft back.
     pub confirmed: bool,
@@ -56,9 +56,15 @@ pub enum Why {
     Contradiction {
         contradiction: Contradiction,
     },
-    /// A second reading found it. `reason` is in the reader's words.
+    /// A last look found it. `reason` is in the reader's words.
     Meaning {
         reason: String,
+    },
+    /// A last look found fault with the picture of this slide, from 0.
+    Picture {
+        slide: usize,
+        reason: String,
+        fix: PictureFix,
     },
 }
 
@@ -87,7 +93,7 @@ pub struct ConfirmPlanWarning {
     pub confirmed: bool,
 }
 
-/// Puts the source's value in place of a warning's words, in every text, card and slide of the draft.
+/// Applies a warning's fix, such as the source's value, in every text, card and slide of the draft.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FixPlanWarning {
@@ -104,7 +110,7 @@ pub struct PlanWarningFixed {
     pub undo: Vec<u64>,
 }
 
-/// A text for any chat, which asks it to compare each sentence of the unread drafts with its source. `null` if none is unread.
+/// The text of `get_last_look`, without its sheet.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct GetSecondReading {
@@ -112,7 +118,22 @@ pub struct GetSecondReading {
     pub persona: Option<PersonaId>,
 }
 
-/// Takes a chat's answer to `get_second_reading`. Each finding becomes a warning that stays until its sentence changes.
+/// Asks any chat to check the words and pictures of the written drafts that have had no last look. `null` if there is none.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct GetLastLook {
+    /// May be left out if there is only one.
+    pub persona: Option<PersonaId>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LastLookRequest {
+    pub text: String,
+    /// The drafts' pictures and some spare photos as one numbered JPEG, in a `data:` URL. `None` if they have no picture.
+    pub sheet: Option<String>,
+}
+
+/// Takes the answer to `get_last_look`. Its fixes apply to untouched drafts. Other findings become warnings, with the fix on offer.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ImportSecondReading {
@@ -130,8 +151,10 @@ impl ImportSecondReading {
 pub struct SecondReadingImported {
     /// The drafts that the answer covers. One that was edited since the text was copied stays unread.
     pub read: Vec<PostId>,
-    /// Those of them in which it found a mistake.
+    /// Those of them in which it found a mistake that is still there.
     pub doubtful: Vec<PostId>,
+    /// Those whose mistakes are fixed.
+    pub fixed: Vec<PostId>,
     /// To take it all back, pass each to `undo`, in this order.
     pub undo: Vec<u64>,
 }

@@ -184,7 +184,8 @@ macro_rules! commands {
             plan_warnings::ConfirmPlanWarning => program::Saved, "confirm_plan_warning", Writes[Documents];
             plan_warnings::FixPlanWarning => plan_warnings::PlanWarningFixed, "fix_plan_warning", Writes[Posts, Documents, Media];
             plan_warnings::GetSecondReading => Option<String>, "get_second_reading", Reads[Posts, Documents, Personas, Assistant];
-            plan_warnings::ImportSecondReading => plan_warnings::SecondReadingImported, "import_second_reading", Writes[Documents];
+            plan_warnings::GetLastLook => Option<plan_warnings::LastLookRequest>, "get_last_look", Reads[Posts, Documents, Personas, Assistant];
+            plan_warnings::ImportSecondReading => plan_warnings::SecondReadingImported, "import_second_reading", Writes[Documents, Posts, Media];
             week_plan::ListPlanLessons => week_plan::PlanLessons, "list_plan_lessons", Reads[Posts, Documents];
             week_plan::ForgetPlanLessons => program::Saved, "forget_plan_lessons", Writes[Documents];
             plan_feedback::ListPlanFeedback => Vec<plan_feedback::FeedbackView>, "list_plan_feedback", Reads[Posts, Documents, Metrics];

@@ -53,7 +53,7 @@ impl Doubts {
     pub(super) fn problems(&self) -> Vec<Problem> {
         let problem = |warning: &PlanWarning| match &warning.why {
             Why::Check { problem, .. } => Some(problem.clone()),
-            Why::Meaning { .. } => Some(Problem::Invented { text: warning.words.clone()? }),
+            Why::Meaning { .. } | Why::Picture { .. } => Some(Problem::Invented { text: warning.words.clone()? }),
             Why::Contradiction { .. } => None,
         };
         self.open().filter_map(problem).collect()
@@ -66,6 +66,18 @@ impl Doubts {
 
 pub(super) const fn contradiction_of(warning: &PlanWarning) -> Option<&Contradiction> {
     if let Why::Contradiction { contradiction } = &warning.why { Some(contradiction) } else { None }
+}
+
+/// The warning that a finding of a last look makes.
+pub(super) fn of_last_look(finding: &Finding) -> Option<PlanWarning> {
+    let (why, words, fix) = match finding.clone() {
+        Finding::Meaning { words, reason, fix } => (Why::Meaning { reason }, words, fix),
+        Finding::Picture { slide, reason, fix, .. } => {
+            (Why::Picture { slide, reason: reason.clone(), fix }, reason, Some(fix.wire().to_owned()))
+        }
+        _ => return None,
+    };
+    Some(PlanWarning { why, words: Some(words), fix, confirmed: false })
 }
 
 /// A draft with all the texts that it shows now.
@@ -139,18 +151,26 @@ impl Current<'_> {
         distinct(open).into_iter().take(PROBLEMS_MAX).chain(distinct(confirmed)).map(warning).collect()
     }
 
-    /// Adds what a second reading found. Sentences with the same reason are one mistake.
+    /// Adds what a last look found. Sentences with the same reason are one mistake.
     fn add_readings(&self, warnings: &mut Vec<PlanWarning>) {
+        let pictures = self.entry.pictures();
         for finding in self.entry.findings() {
-            let Finding::Meaning { words, reason } = finding else { continue };
-            let why = Why::Meaning { reason: reason.clone() };
+            let Some(mut warning) = of_last_look(finding) else { continue };
+            let words = warning.words.clone().unwrap_or_default();
             let covers = |earlier: &PlanWarning| {
-                let is_inside = earlier.words.as_ref().is_some_and(|earlier| overlap(earlier, words));
-                (earlier.why == why && !reason.is_empty()) || (is_inside && !earlier.confirmed)
+                let is_inside = earlier.words.as_ref().is_some_and(|earlier| overlap(earlier, &words));
+                (earlier.why == warning.why && earlier.fix == warning.fix) || (is_inside && !earlier.confirmed)
             };
-            if self.shows(words) && !warnings.iter().any(covers) {
-                let confirmed = self.is_confirmed(words);
-                warnings.push(PlanWarning { why, words: Some(words.clone()), fix: None, confirmed });
+            let stands = match finding {
+                Finding::Picture { picture, .. } => pictures.contains(picture),
+                _ => self.shows(&words),
+            };
+            if stands && !warnings.iter().any(covers) {
+                warning.confirmed = self.is_confirmed(&words);
+                // a Reel's photos are changed in its scenes
+                let is_in_reel = matches!(finding, Finding::Picture { .. }) && self.entry.reel.is_some();
+                warning.fix = warning.fix.filter(|_| !warning.confirmed && !is_in_reel);
+                warnings.push(warning);
             }
         }
     }

@@ -22,7 +22,7 @@ use tokio::sync::Mutex;
 use super::runs::{Cancellation, Progress, Run};
 use super::slots::{Place, Slot};
 use super::stored::{self, Entry};
-use super::{DAY_S, Planner, brief, check_accounts, own, persona_of, proposal, second_reading, slots, steps};
+use super::{DAY_S, Planner, brief, check_accounts, last_look, own, persona_of, proposal, slots, steps};
 
 #[handler]
 async fn draft_week(call: &Call, command: DraftWeek) -> Result<WeekDrafted, ApiError> {
@@ -45,7 +45,7 @@ async fn draft_week(call: &Call, command: DraftWeek) -> Result<WeekDrafted, ApiE
     }
     progress.report(|progress| progress.shortfall = result.shortfall);
     result.stopped = match planned {
-        Ok(true) => drafting.read_again(model).await.err(),
+        Ok(true) => drafting.take_last_look(model).await.err(),
         Ok(false) => drafting.write(model, &mut result.written).await.err(),
         Err(error) => Some(error),
     };
@@ -112,16 +112,15 @@ impl Drafting<'_> {
         Ok(true)
     }
 
-    /// Has the model that planned check the meaning. If it fails or is stopped, the drafts stay unread, and the plan says so.
+    /// Has the model that planned take a last look. If it fails or is stopped, the drafts stay unread, and the plan says so.
     #[boxed::boxed]
-    async fn read_again(&self, model: Option<Model>) -> Result<(), ApiError> {
-        let engine = &*self.call.engine;
+    async fn take_last_look(&self, model: Option<Model>) -> Result<(), ApiError> {
         let Some(model) = model else { return Ok(()) };
         self.progress.report(|_| ());
-        match self.cancellation.run(second_reading::ask(engine, self.persona, &model)).await {
-            Ok(Some(answer)) => drop(second_reading::import(engine, self.persona, answer).await?),
+        match self.cancellation.run(last_look::ask(self.call, self.persona, &model)).await {
+            Ok(Some(answer)) => drop(last_look::import(self.call, self.persona, answer).await?),
             Ok(None) => {}
-            Err(error) => tracing::warn!(code = ?error.code, "the plan had no second reading"),
+            Err(error) => tracing::warn!(code = ?error.code, "the plan had no last look"),
         }
         Ok(())
     }

@@ -14,7 +14,7 @@ use domain::document::reel::Reel;
 use domain::document::reserved_draft::ReservedDraft;
 use domain::document::{Document, Typed};
 use domain::hash::ContentHash;
-use domain::id::{AccountId, PersonaId, PostId};
+use domain::id::{AccountId, MediaId, PersonaId, PostId};
 use domain::job::{DAY_S, plus};
 use domain::mutation::When;
 use domain::post::{Draft, Image, Post, PostStatus};
@@ -135,7 +135,7 @@ impl Entry {
         self.notes.iter().filter(move |note| note.proposal == proposal).map(|note| &note.finding)
     }
 
-    /// A writer wrote it, and no second reading has checked its meaning.
+    /// A writer wrote it, and it has had no last look.
     pub(super) fn is_unread(&self) -> bool {
         !self.proposal.model.is_empty() && !self.findings().any(|finding| *finding == Finding::Read)
     }
@@ -169,6 +169,20 @@ impl Entry {
     /// The photos that belong to its [own words](Self::own_words).
     pub(super) fn own_photos(&self) -> &[Image] {
         &self.own_photos
+    }
+
+    /// Those of the account that has the most, in order. A Reel stands for those that it replaced.
+    fn images(&self) -> &[Image] {
+        let draft = &self.post.draft;
+        let contents = draft.targets.iter().filter_map(|target| target.variant.as_ref()).chain([&draft.base]);
+        let most = contents.filter_map(|content| content.parts.first()).max_by_key(|part| part.images.len());
+        let replaced = self.reel.as_ref().map(|reel| &reel.replaced);
+        replaced.or(most.map(|part| &part.images)).map_or(&[], Vec::as_slice)
+    }
+
+    /// The files of its [images](Self::images).
+    pub(super) fn pictures(&self) -> Vec<MediaId> {
+        self.images().iter().map(|image| image.media).collect()
     }
 
     pub(super) fn when(&self) -> When {
@@ -232,14 +246,10 @@ async fn is_renamed(engine: &Engine, entry: &Entry) -> Result<bool, ApiError> {
     Ok(has_own_label || draft.title != topic.source.title)
 }
 
-/// The pictures of the account that has the most, with each card's photo in its place. A Reel stands for those that it replaced.
+/// Its images, with each card's photo in its place.
 #[boxed::boxed]
 async fn photos_of(engine: &Engine, entry: &Entry) -> Result<Vec<Image>, ApiError> {
-    let draft = &entry.post.draft;
-    let contents = draft.targets.iter().filter_map(|target| target.variant.as_ref()).chain([&draft.base]);
-    let most = contents.filter_map(|content| content.parts.first()).max_by_key(|part| part.images.len());
-    let replaced = entry.reel.as_ref().map(|reel| &reel.replaced);
-    let mut images = replaced.or(most.map(|part| &part.images)).cloned().unwrap_or_default();
+    let mut images = entry.images().to_vec();
     let files = BTreeSet::from_iter(images.iter().map(|image| image.media));
     for found in engine_cards::cards_shown_by(engine, &files).await? {
         for (file, slide) in found.shown {

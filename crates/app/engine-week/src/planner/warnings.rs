@@ -28,10 +28,10 @@ use engine_core::engine::Engine;
 use engine_core::errors::{bad_field, storage};
 use jiff::civil::Date;
 
-use super::doubts::{Doubts, contradiction_of};
+use super::doubts::{Doubts, contradiction_of, of_last_look};
 use super::findings::Findings;
 use super::stored::{self, Entry};
-use super::{persona_of, sources};
+use super::{last_look, persona_of, sources};
 
 #[handler]
 async fn list_plan_warnings(call: &Call, command: ListPlanWarnings) -> Result<PlanWarnings, ApiError> {
@@ -183,11 +183,20 @@ async fn fix_plan_warning(call: &Call, command: FixPlanWarning) -> Result<PlanWa
     let offers_it =
         |warning: &PlanWarning| warning.words.as_ref() == Some(&words) && warning.fix.as_ref() == Some(&right);
     let is_offered = with_fixes(engine, &entry).await?.warnings.iter().any(offers_it);
+    let is_its_finding = |finding: &&Finding| of_last_look(finding).is_some_and(|warning| offers_it(&warning));
+    if let Some(finding) = entry.findings().filter(is_its_finding).last().filter(|_| is_offered) {
+        let undo = last_look::fix(&call.for_persona(Some(entry.persona)).await?, post, finding).await?;
+        if undo.is_empty() {
+            return Err(bad_field("fix", "These words can’t be replaced here. Edit the post instead."));
+        }
+        return Ok(PlanWarningFixed { undo });
+    }
     let fix = Fix::new(&words, &right).filter(|_| is_offered).ok_or_else(no_such_warning)?;
 
     let reword = |text: &str| fix.applied_to(text);
     let reworded = Reworded::new(call, post, &reword).await?;
-    let noted = if entry.is_edited() { Vec::new() } else { propose(engine, &entry, reworded.draft(), right).await? };
+    let noted =
+        if entry.is_edited() { Vec::new() } else { propose(engine, &entry, reworded.draft(), Some(right)).await? };
     let mut undo = reworded.save(call).await?;
     undo.extend(noted);
     Ok(PlanWarningFixed { undo })
@@ -196,7 +205,12 @@ async fn fix_plan_warning(call: &Call, command: FixPlanWarning) -> Result<PlanWa
 /// Makes the `fixed` draft a proposal, because it isn't the owner's edit: no version was missed, and there is nothing to learn.
 /// Returns what undoes it, newest first.
 #[boxed::boxed]
-async fn propose(engine: &Engine, entry: &Entry, fixed: &Draft, right: String) -> Result<Vec<u64>, ApiError> {
+pub(super) async fn propose(
+    engine: &Engine,
+    entry: &Entry,
+    fixed: &Draft,
+    chosen: Option<String>,
+) -> Result<Vec<u64>, ApiError> {
     let before = texts_of(engine, &entry.post.draft).await?;
     let after = texts_of(engine, fixed).await?;
     let mut proposal = entry.proposal.clone();
@@ -206,9 +220,9 @@ async fn propose(engine: &Engine, entry: &Entry, fixed: &Draft, right: String) -
     proposal.warnings.retain(|hint| hint.text.is_empty() || after.iter().any(|text| shows(text, &hint.text)));
 
     // a person chose the value, so no later plan may replace the draft
-    let chosen = Finding::Confirmed { words: right, against: None };
+    let chosen = chosen.map(|words| Finding::Confirmed { words, against: None });
     let findings = Findings { proposal: ChosenPicture::text_of(&proposal), ..Findings::of(entry) };
-    let carried = entry.findings().cloned().chain([chosen]).collect();
+    let carried = entry.findings().cloned().chain(chosen).collect();
     let noted = findings.add(engine, carried).await?;
     let mut planned = entry.planned.clone();
     planned.proposals.push(proposal);

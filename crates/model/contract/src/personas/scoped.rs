@@ -128,6 +128,7 @@ const FOLLOWING: &[&str] = &[
     posts::CreatePost::NAME,
     posts::FindPosts::NAME,
     posts::GetToday::NAME,
+    plan_warnings::GetLastLook::NAME,
     plan_warnings::GetSecondReading::NAME,
     plan_warnings::ImportSecondReading::NAME,
     plan_warnings::ListPlanWarnings::NAME,

@@ -1,10 +1,10 @@
-//! What the checks and a second reading found in a planned draft beyond its proposal's problems, and what a person confirmed.
+//! What the checks and a last look found in a planned draft beyond its proposal's problems, and what a person confirmed.
 
 use serde::{Deserialize, Serialize};
 
 use super::{Body, FieldError, Problem, field};
 use crate::hash::ContentHash;
-use crate::id::{DocumentId, PersonaId, PostId};
+use crate::id::{DocumentId, MediaId, PersonaId, PostId};
 use crate::scope::Scope;
 use crate::team::Right;
 
@@ -34,12 +34,40 @@ pub enum Finding {
     Cause { words: String, cause: Cause },
     /// Words that carry a claim, and that no source has. They hold nothing back.
     Unsourced { words: String },
-    /// A second reading found that this sentence doesn't say what its source says.
-    Meaning { words: String, reason: String },
-    /// It had a second reading.
+    /// A last look found that this sentence doesn't say what its source says. An empty `fix` deletes it.
+    Meaning {
+        words: String,
+        reason: String,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        fix: Option<String>,
+    },
+    /// A last look found fault with the file that shows this slide.
+    Picture { picture: MediaId, slide: usize, reason: String, fix: PictureFix },
+    /// Its words had a last look.
     Read,
+    /// So had its pictures.
+    Seen,
     /// A person said that these words are true. `against` is what the facts said instead, if they contradicted them.
     Confirmed { words: String, against: Option<String> },
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PictureFix {
+    OtherPhoto(MediaId),
+    NoPhoto,
+    /// Without a crop.
+    WholePhoto,
+}
+
+impl PictureFix {
+    pub const fn wire(self) -> &'static str {
+        match self {
+            Self::OtherPhoto(_) => "other_photo",
+            Self::NoPhoto => "no_photo",
+            Self::WholePhoto => "whole_photo",
+        }
+    }
 }
 
 /// The causes that [`crate::assist::Problem`] has no variant for.
@@ -59,8 +87,9 @@ impl Finding {
     fn texts(&self) -> Vec<&String> {
         match self {
             Self::Cause { words, .. } | Self::Unsourced { words } => vec![words],
-            Self::Meaning { words, reason } => vec![words, reason],
-            Self::Read => Vec::new(),
+            Self::Meaning { words, reason, fix } => [words, reason].into_iter().chain(fix).collect(),
+            Self::Picture { reason, .. } => vec![reason],
+            Self::Read | Self::Seen => Vec::new(),
             Self::Confirmed { words, against } => std::iter::once(words).chain(against).collect(),
         }
     }
