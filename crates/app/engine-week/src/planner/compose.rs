@@ -15,7 +15,7 @@ use engine_assistant::ai::writer::Written;
 use super::pictures::REASON_MAX;
 use super::slots::Place;
 use super::steps::Placed;
-use super::{Planner, format_name, proposal};
+use super::{Planner, format_name, proposal, true_days};
 
 /// A draft that isn't stored yet.
 pub(super) struct Composed {
@@ -54,7 +54,13 @@ impl Planner {
         let reasons = [format, Some(topic.reason.as_str()), past.as_deref()].into_iter().flatten();
         topic.reason = reasons.filter(|reason| !reason.is_empty()).collect::<Vec<_>>().join(" · ");
         let written = Written { model: writer.to_owned(), problems, ..Written::default() };
-        self.dress(week, (place, post, topic), place.own_photos(week), picture, written).await
+        let mut composed = self.dress(week, (place, post, topic), place.own_photos(week), picture, written).await?;
+        let day = place.slot.day();
+        let days = true_days::of_written(engine, week, post, &composed.draft, day).await?;
+        // tidied words are over when the owner's are, unless they were reworded for a slot outside those days
+        let own = place.entry.as_ref().filter(|_| place.own_words().is_some()).map(|entry| entry.post.draft.days);
+        composed.draft.days = days.within(own.filter(|own| own.contains(day)).unwrap_or_default());
+        Ok(composed)
     }
 
     /// With `photos`, the post shows those instead of `picture`, the first in the look. `written` has only the writer's name and the problems so far.

@@ -27,10 +27,13 @@ async fn replace_planned_draft(call: &Call, command: ReplacePlannedDraft) -> Res
     let _choosing = run.choosing.lock().await;
     let asked = stored::open(engine, post).await?;
     let mut planner = Planner::new(call, Some(asked.persona), &asked.accounts(), asked.time.at).await?;
-    let (draft, proposal) = match command.with {
+    let (mut draft, proposal) = match command.with {
         Another::Wording => planner.another_wording(&asked, &cancellation).await?,
         Another::Topic => planner.another_topic(&asked, &cancellation).await?,
     };
+    if matches!(command.with, Another::Wording) {
+        draft.days = asked.post.draft.days;
+    }
     let was_reel = reel::is_reel(engine, &asked).await?;
     let (new, undo) = planner.put(&asked.into(), (draft, proposal)).await?;
     if was_reel {

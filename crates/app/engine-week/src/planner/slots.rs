@@ -7,6 +7,7 @@ use assistant::week::Week;
 use contract::ApiError;
 use contract::insights::GetBestTimes;
 use contract::week_plan::Topic;
+use domain::days::Days;
 use domain::id::AccountId;
 use domain::job::plus;
 use domain::mutation::When;
@@ -153,12 +154,18 @@ impl Planner {
         slots.flatten().find(|slot| self.is_vacant(slot.at, taken))
     }
 
-    /// The next full hour that has no post, for what can't wait.
-    pub(super) fn soonest_slot(&self, taken: &[Timestamp]) -> Option<Slot> {
+    /// The next full hour that has no post, for what can't wait. Late on the last of its `days`, a quarter of an hour will do.
+    pub(super) fn soonest_slot(&self, days: Days, taken: &[Timestamp]) -> Option<Slot> {
         let zone = self.zone_name();
         let today = self.around.in_tz(&zone).ok()?.date();
-        let hours = today.at(0, 0, 0, 0).series(1.hour()).take(URGENT_HOURS_MAX);
-        hours.filter_map(|hour| Slot::on(hour.date(), hour.time(), &zone)).find(|slot| self.is_vacant(slot.at, taken))
+        let first = |per_hour: u8| {
+            let times = today.at(0, 0, 0, 0).series(i64::from(60 / per_hour).minutes());
+            let times = times.take(URGENT_HOURS_MAX * usize::from(per_hour));
+            let mut slots = times.filter_map(|time| Slot::on(time.date(), time.time(), &zone));
+            slots.find(|slot| self.is_vacant(slot.at, taken))
+        };
+        let is_true = |slot: &Slot| days.contains(slot.day());
+        first(1).filter(is_true).or_else(|| first(4).filter(is_true)).or_else(|| first(1))
     }
 
     fn is_vacant(&self, at: Timestamp, taken: &[Timestamp]) -> bool {

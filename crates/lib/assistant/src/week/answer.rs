@@ -1,5 +1,6 @@
 //! A writer's plan, and how a post is made from its fields. They are untrusted input.
 
+use domain::days::Days;
 use domain::document::planned_draft::Format;
 use domain::image_cards::Fields;
 use jiff::civil::{Date, DateTime, Time};
@@ -37,6 +38,8 @@ pub struct Post {
     pub slot: String,
     pub day: Option<Date>,
     pub time: Option<Time>,
+    /// Its `true_from` and `true_until`. See [`Post::true_days`].
+    pub(super) days: Days,
     pub format: Option<Format>,
     pub title: String,
     pub text: String,
@@ -136,6 +139,14 @@ impl Post {
     /// Whether the writer meant it for this slot.
     pub fn is_for(&self, slot: DateTime) -> bool {
         self.day == Some(slot.date()) && self.time.is_none_or(|time| time == slot.time())
+    }
+
+    /// The days on which its writer says that it is true, without what makes no sense for a post that is `meant_for` that day.
+    /// A first day after its own is the start of the offer that it announces.
+    pub fn true_days(&self, meant_for: Date) -> Days {
+        let is_near = |day: &Date| (day.year() - meant_for.year()).abs() <= 1;
+        let days = Days { from: self.days.from.filter(is_near), until: self.days.until.filter(is_near) };
+        if days.is_empty() { Days::ALL } else { Days { from: days.from.filter(|from| *from <= meant_for), ..days } }
     }
 
     /// Its writer meant it as a Reel, and gave it slides.
@@ -251,6 +262,7 @@ pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
         slot,
         day: None,
         time: None,
+        days: Days { from: text("true_from").parse().ok(), until: text("true_until").parse().ok() },
         format: formats::named(&text("format")),
         title: text("title"),
         text: body,

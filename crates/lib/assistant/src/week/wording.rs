@@ -65,6 +65,8 @@ page itself.
 time, number, name and claim (such as \"free\" or \"handmade\") in the post, on its card or in its slides must be in \
 one of these quotations, with the words that say what it belongs to. Only phone numbers and email addresses need none. \
 Software checks this, and holds back a post that fails.
+- A post whose words depend on the day (\"this Friday\", \"until Sunday\", \"tomorrow\") has `true_from` and `true_until` \
+(YYYY-MM-DD): the days on which it could go out and still be true.
 - Plain text only: no Markdown, URLs, @mentions or \"link in bio\". The link to the source's page is added for you.
 - Every post has a `card`, which is drawn in the brand's look. Its headline has about 3 to 7 words, makes people stop, \
 and doesn't repeat the post's first line. Add at most one useful fact, such as the price, the hours or the place, and \

@@ -21,7 +21,7 @@ const APART_S: u64 = 60 * 60;
 const SHIFTS_H: [i64; 7] = [0, 1, -1, 2, -2, 3, -3];
 /// Posts are spread over this many days.
 pub(super) const WEEK_DAYS: usize = 7;
-/// Their order or their weekday may push some beyond that week.
+/// Their order may push some beyond that week.
 const DAYS_MAX: u8 = 21;
 
 pub(super) struct Days {
@@ -80,12 +80,10 @@ impl Days {
             to.at >= self.start && Some(to.at) > after && self.others(missed).all(is_apart)
         };
         let days = first.series(1.day()).skip_while(is_over).take(usize::from(DAYS_MAX)).enumerate();
-        days.filter(move |(_, day)| !missed.names_weekday || is_own_weekday(missed, *day)).filter_map(
-            move |(number, day)| {
-                let to = SHIFTS_H.into_iter().filter_map(|hours| on(missed, day, hours)).find(is_free)?;
-                Some((number, to))
-            },
-        )
+        days.filter(move |(_, day)| missed.true_days.contains(*day)).filter_map(move |(number, day)| {
+            let to = SHIFTS_H.into_iter().filter_map(|hours| on(missed, day, hours)).find(is_free)?;
+            Some((number, to))
+        })
     }
 
     /// When the post's accounts have other posts.

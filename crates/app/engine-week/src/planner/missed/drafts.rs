@@ -40,15 +40,13 @@ pub(super) async fn place(
     let mut moves = Vec::new();
     for entry in entries {
         let from = entry.when();
-        let names_weekday = outdated::names_weekday(engine, &entry.post).await?;
-        let draft = Missed { post: entry.post, from: entry.time, jobs: Vec::new(), manual: Vec::new(), names_weekday };
-        let Some(to) = days.times_for(&draft, None, WEEK_DAYS).into_iter().next() else { continue };
         // one that contradicts the facts moves, since it can't be scheduled until it is fixed
-        if !outdated::has_expired(call, &draft, to.local.date()).await? {
-            days.take(&draft.post, to.at);
-            let to = When { local: to.local, zone: to.zone, fold: to.fold };
-            moves.push(MovedDraft { post: draft.post.id, from, to });
-        }
+        let true_days = outdated::true_days(engine, &entry.post, from.local.date()).await?;
+        let draft = Missed { post: entry.post, from: entry.time, jobs: Vec::new(), manual: Vec::new(), true_days };
+        let Some(to) = days.times_for(&draft, None, WEEK_DAYS).into_iter().next() else { continue };
+        days.take(&draft.post, to.at);
+        let to = When { local: to.local, zone: to.zone, fold: to.fold };
+        moves.push(MovedDraft { post: draft.post.id, from, to });
     }
     Ok(moves)
 }

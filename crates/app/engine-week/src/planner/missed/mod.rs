@@ -44,8 +44,8 @@ struct Missed {
     from: Schedule,
     jobs: Vec<JobId>,
     manual: Vec<JobId>,
-    /// Its words tie it to its day of the week.
-    names_weekday: bool,
+    /// The days that it may move to.
+    true_days: domain::days::Days,
 }
 
 #[derive(Default)]
@@ -201,10 +201,11 @@ async fn choose(
     confirmations: &mut Confirmations,
 ) -> Result<Result<Schedule, NotMovedBecause>, ApiError> {
     if times.is_empty() {
-        return Ok(Err(NotMovedBecause::NoRoom));
+        let has_last_day = missed.true_days.until.is_some();
+        return Ok(Err(if has_last_day { NotMovedBecause::Outdated } else { NotMovedBecause::NoRoom }));
     }
     for to in times {
-        if outdated::is_outdated(call, missed, to.local.date(), confirmations).await? {
+        if outdated::contradicts_facts(&call.engine, &missed.post, to.local.date(), confirmations).await? {
             continue;
         }
         return match would_be_allowed(&call.engine, &mutation(&call.engine, &missed.post, &to)?).await {

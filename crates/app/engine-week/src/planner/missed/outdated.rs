@@ -1,81 +1,48 @@
 //! Checks whether a missed post would still be true on another day.
 
-use assistant::topics::{is_out_of_season, last_day};
 use contract::ApiError;
+use domain::days::Days;
 use domain::document::campaign::Campaign;
 use domain::document::news::News;
 use domain::post::Post;
 use domain::shown;
 use engine_assistant::facts::confirmed::Confirmations;
 use engine_assistant::facts::outdated::drop_waived;
-use engine_core::dispatch::Call;
 use engine_core::engine::Engine;
 use jiff::civil::Date;
-use meaning::Value;
 
-use super::Missed;
-use crate::planner::sources;
-use crate::planner::stored::{self, Entry};
+use crate::planner::stored;
+use crate::planner::true_days::Named;
 
-/// Its captions, and the words on its pictures.
-async fn statements(engine: &Engine, post: &Post) -> Result<String, ApiError> {
-    let files = engine.file_texts(&post.draft.images()).await?;
-    Ok(shown::statements(&post.draft, &files))
-}
-
+/// The days that it may move to: its own, those that its words allow, and those of its campaign.
 #[boxed::boxed]
-pub(super) async fn names_weekday(engine: &Engine, post: &Post) -> Result<bool, ApiError> {
-    let text = statements(engine, post).await?;
-    let values = meaning::values(&text, sources::language_of(&text).as_deref());
-    Ok(values.iter().any(|fact| matches!(fact.value, Value::Weekdays(_))))
-}
-
-#[boxed::boxed]
-pub(super) async fn is_outdated(
-    call: &Call,
-    missed: &Missed,
-    day: Date,
-    confirmations: &mut Confirmations,
-) -> Result<bool, ApiError> {
-    Ok(has_expired(call, missed, day).await?
-        || contradicts_facts(&call.engine, &missed.post, day, confirmations).await?)
-}
-
-/// Whether its date, season, news or campaign is over by `day`.
-#[boxed::boxed]
-pub(super) async fn has_expired(call: &Call, missed: &Missed, day: Date) -> Result<bool, ApiError> {
-    let engine = &*call.engine;
-    let post = &missed.post;
-    let was_due = missed.from.local.date();
-    let text = statements(engine, post).await?;
-    let language = match sources::language_of(&text) {
-        Some(language) => language,
-        None => sources::language(call, &[]).await?,
-    };
-    let is_over = |text: &str| last_day(text, &language, was_due).is_some_and(|last| (was_due..day).contains(&last));
-    let is_off_season = |day: Date| is_out_of_season("", &text, &language, day);
-    if is_over(&text) || (is_off_season(day) && !is_off_season(was_due)) {
-        return Ok(true);
-    }
-    let has_ended = match stored::find(engine, post.id).await? {
-        Some(entry) => is_over(&entry.proposal.topic.source.text) || is_news_over(engine, &entry, day).await?,
-        // without a source, nothing tells "closed today" from "order today"
-        None => meaning::values(&text, Some(&language)).iter().any(|fact| fact.value == Value::Period("today")),
-    };
-    if has_ended {
-        return Ok(true);
-    }
+pub(super) async fn true_days(engine: &Engine, post: &Post, was_due: Date) -> Result<Days, ApiError> {
+    let by_words = Named::in_draft(engine, &post.draft, was_due).await?.safe_days(engine, post, was_due).await?;
     let campaigns = engine.documents::<Campaign>().await?;
-    Ok(campaigns.iter().any(|one| post.draft.labels.contains(&one.text.label) && (was_due..day).contains(&one.text.to)))
+    let ends = campaigns.iter().filter(|one| post.draft.labels.contains(&one.text.label)).map(|one| one.text.to);
+    let until = ends.filter(|last| *last >= was_due).chain(end_of_news(engine, post).await?).min();
+    Ok(post.draft.days.within(by_words).within(Days { from: None, until }))
 }
 
-async fn contradicts_facts(
+/// For a draft that was planned from news before posts had days.
+async fn end_of_news(engine: &Engine, post: &Post) -> Result<Option<Date>, ApiError> {
+    let entry = stored::find(engine, post.id).await?;
+    let Some(entry) = entry.filter(|_| post.draft.days.is_all()) else { return Ok(None) };
+    let facts = engine_assistant::facts::stored(engine, entry.persona).await?;
+    let news = facts.iter().filter_map(|fact| News::of(&fact.text));
+    let own = news.filter(|news| entry.proposal.topic.source.text.contains(&news.text));
+    Ok(own.filter_map(|news| news.item.days.until).min())
+}
+
+#[boxed::boxed]
+pub(super) async fn contradicts_facts(
     engine: &Engine,
     post: &Post,
     day: Date,
     confirmations: &mut Confirmations,
 ) -> Result<bool, ApiError> {
-    let text = statements(engine, post).await?;
+    let files = engine.file_texts(&post.draft.images()).await?;
+    let text = shown::statements(&post.draft, &files);
     let personas =
         post.draft.persona.map_or_else(|| Vec::from_iter(post.owners.personas.iter().copied()), |id| vec![id]);
     for persona in personas {
@@ -86,12 +53,4 @@ async fn contradicts_facts(
         }
     }
     Ok(false)
-}
-
-/// Whether it was planned from news that no longer holds on `day`.
-async fn is_news_over(engine: &Engine, entry: &Entry, day: Date) -> Result<bool, ApiError> {
-    let facts = engine_assistant::facts::stored(engine, entry.persona).await?;
-    let source = &entry.proposal.topic.source.text;
-    let mut over = facts.iter().filter_map(|fact| News::of(&fact.text.text)).filter(|news| !news.holds_on(day));
-    Ok(over.any(|news| source.contains(&news.text)))
 }

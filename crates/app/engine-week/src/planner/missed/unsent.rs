@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use contract::ApiError;
 use contract::missed::NotMovedBecause;
+use domain::clearance::Obstacle;
 use domain::id::{JobId, PostId};
 use domain::job::{Job, JobState};
 use domain::post::{Post, PostStatus};
@@ -94,7 +95,9 @@ pub(super) async fn sort(
     let verdict = |post: Post| -> Verdict {
         let own: Vec<&Job> = jobs.iter().filter(|job| job.post == post.id).collect();
         let (jobs, manual) = known.deliveries(&post, &own)?;
-        if post.held || !post.is_signed() || obstacles.of_post(post.id).is_some() {
+        // its days are judged with its new time
+        let obstacle = obstacles.of_post(post.id).filter(|one| !matches!(one, Obstacle::OutsideDays(_)));
+        if post.held || !post.is_signed() || obstacle.is_some() {
             return Err(NotMovedBecause::Stopped);
         }
         let mut wanted = own.iter().filter(|job| jobs.contains(&job.id));
@@ -102,12 +105,12 @@ pub(super) async fn sort(
             return Err(NotMovedBecause::Repeated);
         }
         let from = post.schedule.clone().ok_or(NotMovedBecause::NotMissed)?;
-        Ok(Missed { names_weekday: false, post, from, jobs, manual })
+        Ok(Missed { true_days: post.draft.days, post, from, jobs, manual })
     };
     let mut verdicts: Vec<(PostId, Verdict)> = posts.into_iter().map(|post| (post.id, verdict(post))).collect();
     for (_, verdict) in &mut verdicts {
         let Ok(missed) = verdict else { continue };
-        missed.names_weekday = outdated::names_weekday(engine, &missed.post).await?;
+        missed.true_days = outdated::true_days(engine, &missed.post, missed.from.local.date()).await?;
     }
     Ok(verdicts)
 }
