@@ -38,6 +38,7 @@ mod slots;
 pub(crate) mod sources;
 mod steps;
 mod stored;
+mod true_days;
 mod warnings;
 
 use assistant::lessons::preferences;
