@@ -8,6 +8,7 @@ use contract::ApiError;
 use contract::assistant::Source;
 use contract::week_plan::{Topic, TopicKind};
 use domain::Reject;
+use domain::days::Days;
 use domain::document::news::News;
 use domain::document::planned_draft::Format;
 use domain::id::{MediaId, PersonaId, PostId};
@@ -22,6 +23,7 @@ use jiff::{Timestamp, ToSpan as _};
 use super::news_reminder::is_reminder_of;
 use super::runs::Run;
 use super::slots::{self, Place, Slot};
+use super::true_days::Named;
 use super::{Planner, format_name, stored};
 
 /// What every network with several pictures takes.
@@ -71,6 +73,8 @@ pub struct OwnWords {
     pub day: Option<Date>,
     /// It goes out as soon as it can, and by this day even if no slot is free. The same words may have had a draft before.
     pub urgent_until: Option<Date>,
+    /// The days on which it is true. Those that its words name narrow them.
+    pub days: Days,
     /// The model that suggested the text, if one did.
     pub model: String,
 }
@@ -98,11 +102,13 @@ pub async fn draft_own_words(call: &Call, persona: PersonaId, all: Vec<OwnWords>
     let mut free = planner.slots_ahead(all.len(), last).await?;
     let (week, writer) = (planner.bare_week(today).await?, planner.writer().await?);
     let (mut taken, mut result) = (Vec::from_iter(free.iter().map(|slot| slot.at)), OwnDrafts::default());
-    for own in all {
+    let written = engine.time_zone().to_datetime(engine.now()).date();
+    for mut own in all {
         if let Some(post) = planner.draft_with(&own).await?.filter(|_| own.urgent_until.is_none()) {
             result.posts.push(post);
             continue;
         }
+        own.days = own.days.within(Named::in_text(&own.text, written).certain());
         let slot = planner.slot_for(&own, &mut free, &taken);
         let place = Place { slot: slot.ok_or(Reject::NotFound)?, entry: None };
         taken.push(place.slot.at);
@@ -156,6 +162,7 @@ pub(super) async fn give_accounts(call: &Call, persona: PersonaId) -> Result<(),
                 .iter()
                 .copied()
                 .find(|format| entry.post.draft.labels.contains(format_name(engine, *format))),
+            days: entry.post.draft.days,
             model: entry.proposal.model.clone(),
             ..OwnWords::default()
         };
@@ -232,19 +239,23 @@ impl OwnWords {
 }
 
 impl Planner {
-    /// Takes one of the `free` slots, or else finds a time that isn't `taken`.
+    /// Takes one of the `free` slots, or else finds a time that isn't `taken`. If its days have no time left, it gets the soonest,
+    /// and can't be scheduled until it is reworded.
     fn slot_for(&self, own: &OwnWords, free: &mut Vec<Slot>, taken: &[Timestamp]) -> Option<Slot> {
         let today = self.first_day();
-        let day = own.day.filter(|day| *day >= today);
-        let is_in_time = |slot: &Slot| own.urgent_until.is_none_or(|last| slot.day() <= last);
+        let day = own.day.filter(|day| *day >= today && own.days.contains(*day));
+        let days = own.days.within(Days { from: None, until: own.urgent_until });
+        let is_in_time = |slot: &Slot| days.contains(slot.day());
         let at = match day {
             Some(day) => {
-                free.iter().rposition(|slot| (day.saturating_sub(EARLY_DAYS.days())..=day).contains(&slot.day()))
+                let near = day.saturating_sub(EARLY_DAYS.days())..=day;
+                free.iter().rposition(|slot| near.contains(&slot.day()) && is_in_time(slot))
             }
             None => free.iter().position(is_in_time),
         };
-        let slot = at.map(|at| free.remove(at)).or_else(|| self.extra_slot(day.unwrap_or(today), taken));
-        slot.filter(is_in_time).or_else(|| self.soonest_slot(taken))
+        let first = day.or(own.days.from).map_or(today, |first| first.max(today));
+        let slot = at.map(|at| free.remove(at)).or_else(|| self.extra_slot(first, taken));
+        slot.filter(is_in_time).or_else(|| self.soonest_slot(own.days, taken))
     }
 
     /// A short text stands whole below its title, and a longer one with its first sentence. An answer is larger than its lead-in.
@@ -311,7 +322,8 @@ impl Planner {
         let versions = week.versions(&post, &topic.source.link);
         let problems = versions.into_iter().flat_map(|version| version.problems).collect();
         let written = Written { model: own.model, problems, ..Written::default() };
-        let composed = self.dress(week, (place, &post, topic), &photos, &picture, written).await?;
+        let mut composed = self.dress(week, (place, &post, topic), &photos, &picture, written).await?;
+        composed.draft.days = own.days;
         let (id, undo) = self.put(place, (composed.draft, composed.proposal)).await?;
         if composed.suits_reel {
             self.make_reels(self.around, &[id]).await;
