@@ -21,7 +21,7 @@ use super::{Planner, format_name, proposal, true_days};
 pub(super) struct Composed {
     pub draft: Draft,
     pub proposal: Proposal,
-    /// Tells the user that it lacks a photo which the writer chose, or has one that the writer didn't.
+    /// Tells the user that it lacks a photo which the writer chose.
     pub note: Option<String>,
     /// Its photos belong together, and are enough for a Reel.
     pub suits_reel: bool,
@@ -87,7 +87,7 @@ impl Planner {
         }
         let mut shown = self.add_cover(&mut draft, photos.first(), &post.text, picture.design.variation).await;
         for Image { media, alt } in photos.iter().skip(shown.photos.len()) {
-            if self.show_photo(&mut draft, Some(*media), alt, &topic.source.title).await? {
+            if self.show_photo(&mut draft, Some(*media), None, alt, &topic.source.title).await? {
                 shown.kind = Some(PictureKind::Photo);
                 shown.photos.push(*media);
             }
@@ -100,12 +100,7 @@ impl Planner {
         written.problems.extend(shown.problem);
         let is_shown = |photo: &Option<MediaId>| photo.is_some_and(|photo| shown.photos.contains(&photo));
         let t = self.call.engine.texts().week_plan;
-        let note = if picture.chosen.iter().all(is_shown) {
-            let is_added = takes_picture && picture.is_borrowed && !shown.photos.is_empty();
-            is_added.then(|| t.answer_photo_added(&topic.source.title))
-        } else {
-            Some(t.answer_photo_unused(&topic.source.title))
-        };
+        let note = (!picture.chosen.iter().all(is_shown)).then(|| t.answer_photo_unused(&topic.source.title));
         if let Some(note) = &note {
             // a connected model's plan has no other place for it
             topic.reason = shortened(&format!("{note} {}", topic.reason), REASON_MAX);

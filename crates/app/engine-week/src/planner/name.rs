@@ -1,18 +1,25 @@
-//! The business's name as a writer reads it, which the user is asked about once.
+//! The business's name as a writer reads it, which replaces Sendoff's guess. About a name that a person chose, they are asked once.
 
+use assistant::shortened;
 use assistant::week::Week;
 use assistant::week::looks::Remarks;
 use contract::ApiError;
-use contract::looks::{AnswerSuggestedName, GetSuggestedName};
+use contract::looks::{AnswerSuggestedName, GetReplacedName, GetSuggestedName};
 use contract::personas::SavePersona;
 use contract::program::Saved;
 use contract::week_brief::WeekImported;
-use domain::Reject;
+use domain::document::audience::Audience;
+use domain::document::fact::Fact;
 use domain::document::name_suggestion::NameSuggestion;
+use domain::document::website::Website;
 use domain::id::PersonaId;
-use domain::people::{Persona, PersonaText};
+use domain::people::PersonaText;
+use domain::queue::QueueText;
+use domain::team::Right;
+use domain::{Mutation, Reject};
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
+use engine_core::errors::storage;
 use website::looks::without_legal_form;
 
 /// The same for names that differ only by case, spaces, punctuation or a legal form.
@@ -32,27 +39,87 @@ async fn save(engine: &Engine, changed: &NameSuggestion, base: &NameSuggestion) 
     Ok(engine.save_document(changed.persona.map(NameSuggestion::id_of), changed, Some(base)).await?.1)
 }
 
-/// Keeps the writer's name for the call's persona, if the material has it and the user hasn't dismissed it.
+/// Renames the persona, and what its setup named after it. Returns the steps that undo it, oldest first.
 #[boxed::boxed]
-pub(super) async fn suggest(
+async fn rename(engine: &Engine, persona: PersonaId, base: &PersonaText, new: &str) -> Result<Vec<u64>, ApiError> {
+    let old = base.name.as_str();
+    let t = engine.texts().website;
+    let text = PersonaText { name: new.to_owned(), ..base.clone() };
+    let renamed = engine.mutate(Mutation::EditPersona { persona, text, base: Some(base.clone()) }).await?;
+    let mut undo = Vec::from_iter(renamed.undo());
+
+    if let Some(stored) = engine.document::<Fact>(Website::description_id(persona)).await? {
+        let mut fact = stored.text.clone();
+        if fact.title == t.about(old) {
+            fact.title = t.about(new);
+        }
+        // further on, a wrong guess such as a town means what it says
+        let rest = stored.text.text.strip_prefix(old).filter(|rest| rest.starts_with([' ', ',', ':']));
+        if let Some(rest) = rest.filter(|rest| !rest.contains(new) && !stored.text.text.starts_with(new)) {
+            fact.text = format!("{new}{rest}");
+        }
+        if fact != stored.text {
+            undo.extend(engine.save_document(Some(stored.id), &fact, Some(&stored.text)).await?.1);
+        }
+    }
+    for stored in engine.documents::<Audience>().await? {
+        let mut audience = stored.text.clone();
+        if audience.name == t.audience_name(old) {
+            audience.name = shortened(&t.audience_name(new), Audience::NAME_MAX);
+        }
+        if audience.description == t.audience(old) {
+            audience.description = t.audience(new);
+        } else if audience.description == t.local_audience(old, &audience.region) {
+            audience.description = t.local_audience(new, &audience.region);
+        }
+        if audience.personas == [persona] && audience != stored.text {
+            undo.extend(engine.save_document(Some(stored.id), &audience, Some(&stored.text)).await?.1);
+        }
+    }
+    let mut queues = engine.store.queues().await.map_err(storage)?;
+    queues.retain(|queue| !queue.deleted && queue.text.persona == Some(persona) && queue.text.name == old);
+    for queue in queues {
+        let text = QueueText { name: new.to_owned(), ..queue.text.clone() };
+        undo.extend(engine.mutate(Mutation::EditQueue { queue: queue.id, text, base: Some(queue.text) }).await?.undo());
+    }
+    Ok(undo)
+}
+
+/// Takes or suggests the writer's name for the call's persona, if the material has it and the user hasn't dismissed it.
+#[boxed::boxed]
+pub(super) async fn settle(
     call: &Call,
     week: &Week,
     remarks: &Remarks,
     result: &mut WeekImported,
 ) -> Result<(), ApiError> {
-    let name = remarks.business_in(week).map(without_legal_form);
-    let name = name.filter(|name| !name.is_empty() && name.chars().count() <= Persona::NAME_MAX);
+    let engine = &*call.engine;
+    let name = remarks.business_in(week).map(without_legal_form).filter(|name| !name.is_empty());
     let Some((persona, name)) = call.persona().zip(name) else { return Ok(()) };
     let (text, base) = read(call, persona).await?;
     if base.dismissed.iter().chain([&text.name]).any(|known| essence(known) == essence(name)) {
         return Ok(());
     }
-    let changed = NameSuggestion { name: name.to_owned(), instead_of: text.name, ..base.clone() };
+    let changed = NameSuggestion { name: name.to_owned(), instead_of: text.name.clone(), ..base.clone() };
     if changed != base {
-        result.undo.splice(0..0, save(&call.engine, &changed, &base).await?);
+        result.undo.splice(0..0, save(engine, &changed, &base).await?);
     }
-    result.suggested_name = Some(changed.name);
+    // whoever has dismissed a name has chosen the present one
+    let is_guessed = base.is_guessed(&text.name) && base.dismissed.is_empty();
+    if is_guessed && (engine.team.is_none() || engine.may(Right::Personas).await?) {
+        let undo = rename(engine, persona, &text, name).await?;
+        result.undo.splice(0..0, undo.into_iter().rev());
+        result.notes.push(engine.texts().week_plan.answer_renamed(name, &text.name));
+    } else {
+        result.suggested_name = Some(changed.name);
+    }
     Ok(())
+}
+
+#[handler]
+async fn get_replaced_name(call: &Call, command: GetReplacedName) -> Result<Option<String>, ApiError> {
+    let (text, suggestion) = read(call, command.persona).await?;
+    Ok(suggestion.replaced(&text.name).map(str::to_owned))
 }
 
 #[handler]
@@ -64,6 +131,16 @@ async fn get_suggested_name(call: &Call, command: GetSuggestedName) -> Result<Op
 #[handler]
 async fn answer_suggested_name(call: &Call, command: AnswerSuggestedName) -> Result<Saved, ApiError> {
     let (text, suggestion) = read(call, command.persona).await?;
+    if let Some(guess) = suggestion.replaced(&text.name) {
+        let mut changed = suggestion.clone();
+        changed.dismissed.push(if command.accept { guess.to_owned() } else { text.name.clone() });
+        if !command.accept {
+            rename(&call.engine, command.persona, &text, guess).await?;
+        }
+        // one step couldn't take the renaming back whole
+        let undo = save(&call.engine, &changed, &suggestion).await?;
+        return Ok(Saved { undo: undo.filter(|_| command.accept) });
+    }
     // a repeated answer changes nothing
     let Some(name) = suggestion.unanswered(&text.name).map(str::to_owned) else { return Ok(Saved { undo: None }) };
     if command.accept {

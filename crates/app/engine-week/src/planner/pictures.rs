@@ -4,7 +4,7 @@ use assistant::by_rules::photo_of;
 use assistant::shortened;
 use assistant::topics::card;
 use assistant::week::Week;
-use assistant::week::looks::{Picture, Remarks, Spare, Wanted, pictures};
+use assistant::week::looks::{Picture, Remarks, Wanted};
 use contract::ApiError;
 use contract::assistant::Problem;
 use contract::image_cards::{CardRendered, CardWarning, RenderCard};
@@ -15,14 +15,14 @@ use domain::document::idea_photo::IdeaPhoto;
 use domain::document::planned_draft::Format;
 use domain::id::MediaId;
 use domain::image_cards::Slide;
+use domain::looks::Subject;
 use domain::post::{Content, Draft, Image, Part};
 use domain::text::{NetworkRules, Rule, fit};
 use engine_core::errors::storage;
 use engine_media::library::notes::described_only_by;
 
-use super::slots::Place;
 use super::steps::Placed;
-use super::{Planner, own, photos};
+use super::{Planner, own};
 
 /// Characters of a photo's suggestion, and of the reason before it.
 const SHOT_MAX: usize = 160;
@@ -136,25 +136,15 @@ impl Planner {
         remarks: &Remarks,
         placed: &[Placed],
     ) -> Result<Vec<Picture>, ApiError> {
-        let places: Vec<&Place> = placed.iter().map(|one| &one.place).collect();
-        let in_use = photos::in_use(&self.posts, &self.history, self.around, &places);
-        let mut free = photos::usable(&self.call, &self.website, in_use).await?;
-        free.retain(|one| one.is_free && !self.avoids(PictureKind::Photo));
-        // their order must not depend on an earlier import of the same answer
-        free.sort_by_key(|one| one.file.id);
-        let spare = Spare { media: free.iter().map(|one| one.file.id).collect() };
-
-        let mut wanted = Vec::new();
+        let mut times = self.times.clone();
+        times.extend(placed.iter().map(|one| one.place.slot.when.local));
+        let mut pictures = Vec::new();
         for Placed { place, post, checked } in placed {
             let handed_in = place.own_photos(week).first().map(|image| image.media);
             let own_photo = handed_in.or(self.idea_photo(&checked.topic).await?);
-            wanted.push(Wanted { post, topic: &checked.topic, own_photo });
-        }
-        let mut times = self.times.clone();
-        times.extend(places.iter().map(|place| place.slot.when.local));
-        let mut pictures = pictures(week, remarks, spare, &wanted);
-        for (picture, place) in pictures.iter_mut().zip(places) {
+            let mut picture = Picture::of_post(week, remarks, &Wanted { post, own_photo });
             picture.design.variation = times.variation(place.slot.when.local);
+            pictures.push(picture);
         }
         Ok(pictures)
     }
@@ -163,7 +153,7 @@ impl Planner {
     /// A bare photo that nothing else describes gets `title` as its alt text.
     #[boxed::boxed]
     pub(super) async fn illustrate(&self, draft: &mut Draft, picture: &Picture, title: &str) -> Shown {
-        match self.show_photo(draft, picture.bare, &picture.alt, title).await {
+        match self.show_photo(draft, picture.bare, picture.subject(), &picture.alt, title).await {
             Ok(true) => {
                 return Shown { kind: Some(PictureKind::Photo), photos: Vec::from_iter(picture.bare), problem: None };
             }
@@ -244,6 +234,7 @@ impl Planner {
         &self,
         draft: &mut Draft,
         photo: Option<MediaId>,
+        subject: Option<Subject>,
         alt: &str,
         title: &str,
     ) -> Result<bool, ApiError> {
@@ -255,7 +246,7 @@ impl Planner {
         let rules = self.rules_for(draft);
         let media = match fit::plan(&photo, &rules) {
             Ok(None) => id,
-            Ok(Some(plan)) => self.call.run(FitPhoto { media: id, fit: plan.fit }).await?.media.id,
+            Ok(Some(plan)) => self.call.run(FitPhoto { media: id, fit: plan.fit, subject }).await?.media.id,
             Err(_) => return Ok(false),
         };
         let alt = [alt, photo.alt.trim()].into_iter().find(|alt| !alt.is_empty()).unwrap_or(title);

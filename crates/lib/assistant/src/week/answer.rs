@@ -6,7 +6,7 @@ use domain::image_cards::Fields;
 use jiff::civil::{Date, DateTime, Time};
 use serde_json::{Map, Value};
 
-use super::looks::Remarks;
+use super::looks::{self, Marks, Remarks};
 use super::{feedback, formats, marks, slot};
 use crate::links::{is_hashtag, split_tail};
 use crate::words::{shortened, visible};
@@ -63,6 +63,8 @@ pub struct Post {
     pub(super) icon: String,
     /// The photo of each of `slides`.
     pub(super) slide_photos: Vec<Option<u32>>,
+    /// Of all of its photos.
+    pub(super) subjects: Marks,
     /// As `icon`, by a slide's headline.
     pub(super) slide_icons: Fields,
     /// The writer wants its card and slides played as a video.
@@ -92,10 +94,10 @@ impl Plan {
 
     pub(super) fn remark(&mut self, name: &str, value: Option<&Value>) {
         match name {
-            "business" => self.remarks.business = plain(value).split_whitespace().collect::<Vec<_>>().join(" "),
+            "business" => self.remarks.business = business(value),
             "preferences" => self.remarks.preferences = feedback::read_preferences(value),
-            "general" => self.remarks.general = numbers(value),
-            "backdrops" => self.remarks.backdrops = numbers(value).unwrap_or_default(),
+            // earlier requests asked for these
+            "general" | "backdrops" => {}
             _ => self.remarks.poor = numbers(value).unwrap_or_default(),
         }
     }
@@ -175,6 +177,13 @@ pub(super) fn plain(value: Option<&Value>) -> String {
     }
 }
 
+/// Empty if it has several lines or hidden characters.
+fn business(value: Option<&Value>) -> String {
+    let is_one_line = |name: &str| !name.trim().contains(char::is_control) && visible(name) == name;
+    let name = value.filter(|value| value.as_str().is_some_and(is_one_line));
+    plain(name).split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
 fn lines(value: Option<&Value>) -> Vec<String> {
     let items = match value {
         Some(Value::Array(items)) => items.iter().map(|item| plain(Some(item))).collect(),
@@ -250,10 +259,14 @@ pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
     let stress = card.remove("stress").unwrap_or_else(|| text("stress"));
     let icon = card.remove("icon").unwrap_or_else(|| text("icon"));
     let photo_in_card = card.remove("photo").map(Value::String);
+    let subject_in_card = card.remove("subject").map(Value::String);
+    let photo = number(fields.get("photo")).or_else(|| number(photo_in_card.as_ref()));
     card.retain(|_, text| text.contains(char::is_alphanumeric));
     let points = fields.get("slides").and_then(Value::as_array).into_iter().flatten();
     let icon_of = |point: &Value| Some((slide(point).0, icons(&plain(Some(point.get("icon")?)))));
     let slide_icons = points.clone().filter_map(icon_of).collect();
+    let of_points = points.clone().map(|point| (number(point.get("photo")), point.get("subject")));
+    let subjects = looks::marks(of_points.chain([(photo, fields.get("subject").or(subject_in_card.as_ref()))]));
     let (slides, slide_photos) = points
         .map(|point| (slide(point), number(point.get("photo"))))
         .filter(|((headline, text), _)| [headline, text].iter().any(|one| one.contains(char::is_alphanumeric)))
@@ -270,7 +283,8 @@ pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
         hashtags,
         source: number(fields.get("source")).and_then(|number| (number as usize).checked_sub(1)),
         support: lines(fields.get("support")),
-        photo: number(fields.get("photo")).or_else(|| number(photo_in_card.as_ref())),
+        photo,
+        subjects,
         alt: text("alt"),
         shot: text("shot"),
         wants_reel: says_yes(fields.get("reel")) || text("format").eq_ignore_ascii_case("reel"),

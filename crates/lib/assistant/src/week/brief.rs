@@ -214,9 +214,9 @@ impl Week {
         let uses_hashtags = self.accounts.iter().any(|account| self.hashtags_for(account) > 0);
         let hashtags = if uses_hashtags { "\n      \"hashtags\": [\"up to four\"]," } else { "" };
         let photo = (!self.photos.is_empty())
-            .then_some("\n      \"photo\": 1234,\n      \"alt\": \"what the photo shows, only if you can see it\",");
+            .then_some("\n      \"photo\": 1234,\n      \"subject\": \"left, top, right, bottom\",\n      \"alt\": \"what the photo shows, only if you can see it\",");
         let photo_lists = if self.photos.is_empty() { "" } else { self.form.optional(PHOTO_LISTS) };
-        let slide_photo = if self.photos.is_empty() { "" } else { ", \"photo\": 2345" };
+        let slide_photo = if self.photos.is_empty() { "" } else { ", \"photo\": 2345, \"subject\": \"…\"" };
         let shot = self.form.optional("\n      \"shot\": \"…\",");
         let slides = format!(r#""slides": [{{ "headline": "…", "text": "…"{slide_photo} }}]"#);
         let slides_and_poll = match self.form {

@@ -78,7 +78,7 @@ fn unused(post: &Post, name: &str, value: &Value) -> Vec<String> {
         ("source", _) => post.source.is_some(),
         ("photo", _) => post.photo.is_some() && value.as_array().is_none_or(|photos| photos.len() == 1),
         ("slot" | "date" | "day" | "time" | "title" | "text" | "short" | "support", _)
-        | ("alt" | "shot" | "card" | "stress" | "icon" | "poll", _) => is_text(value),
+        | ("alt" | "shot" | "card" | "stress" | "icon" | "poll" | "subject", _) => is_text(value),
         _ => false,
     };
     if is_used { Vec::new() } else { Vec::from_iter(field(name, value)) }
@@ -89,14 +89,14 @@ fn unused_of_card(post: &Post, card: &Map<String, Value>) -> Vec<String> {
     let (slides, _) = post.slides(false);
     let drawn = slides.into_iter().next().unwrap_or_default().fields;
     unused_of(card, |name| {
-        matches!(name, "headline" | "stress" | "icon" | "photo")
+        matches!(name, "headline" | "stress" | "icon" | "photo" | "subject")
             || drawn.values().any(|text| Some(text) == post.card.get(name))
     })
 }
 
 fn unused_of_slide(slide: &Map<String, Value>) -> Vec<String> {
     let heading = if slide.contains_key("headline") { "headline" } else { "title" };
-    unused_of(slide, |name| [heading, "text", "icon", "photo"].contains(&name))
+    unused_of(slide, |name| [heading, "text", "icon", "photo", "subject"].contains(&name))
 }
 
 fn unused_of(fields: &Map<String, Value>, is_used: impl Fn(&str) -> bool) -> Vec<String> {

@@ -109,8 +109,9 @@ pub(super) fn photo_rule(form: Form) -> String {
         "\
 - The attached contact sheet shows these photos under their numbers: go by what you see. If you can't see it, go by the descriptions, \
 and take an undescribed photo only for a general post about the business.
-{advice}- A headline on a photo reads as its caption, so it must be true of that photo. A `person` card takes no backdrop: give it their \
-portrait or no photo.
+{advice}- A headline on a photo reads as its caption, so it must be true of that photo. Give a `person` card their portrait or no photo.
+- Beside each `photo` that you can see, also in slides, add `\"subject\": \"left, top, right, bottom\"`: the smallest box that no crop \
+may cut (the thing, all heads, any label), in per cent of the photo without its tile's grey.
 - Choose a photo for a named person or a particular product only if its description or the text beside it shows that it is that one. \
 A quotation's photo shows what it praises, never a person."
     )
@@ -148,6 +149,4 @@ pub(super) const OTHER_FIELDS: &str = "
 - `shot`: for a post without a photo, the one photo that the owner could take for it with a phone, in a few words.";
 
 pub(super) const PHOTO_LISTS: &str = r#"
-  "general": ["the numbers of all good photos that suit any post: the place, a texture, the work; never a named person or a particular product"],
-  "backdrops": ["the numbers of photos that could lie darkened behind any post's words: you can see that they show no person and no lettering"],
   "poor": ["the numbers of photos that are blurred, clipped, overexposed or screenshots, or have lettering"],"#;

@@ -1,10 +1,9 @@
 //! Which photo and which words a writer's posts show.
 
-use assistant::week::looks::{Picture, Remarks, Spare, Wanted, pictures};
+use assistant::week::looks::{Picture, Remarks, Wanted};
 use assistant::week::{Checker, Photo, Plan, Week};
 use domain::assist::Problem;
 use domain::id::MediaId;
-use domain::looks::Layout;
 use serde_json::{Value, json};
 
 const SHOP: u32 = 1001;
@@ -44,11 +43,8 @@ fn read(mut plan: Value, mut posts: Value) -> Plan {
 fn pictures_of(above: Value, posts: Value) -> Vec<Picture> {
     let week = week();
     let plan = read(above, posts);
-    let checker = Checker::new(&week);
-    let topics: Vec<_> = plan.posts.iter().map(|post| checker.check(post, week.today, &[]).topic).collect();
-    let wanted = plan.posts.iter().zip(&topics).map(|(post, topic)| Wanted { post, topic, own_photo: None });
-    let spare = Spare { media: week.photos.iter().map(|photo| photo.media).collect() };
-    pictures(&week, &Remarks::of(&plan), spare, &Vec::from_iter(wanted))
+    let remarks = Remarks::of(&plan);
+    plan.posts.iter().map(|post| Picture::of_post(&week, &remarks, &Wanted { post, own_photo: None })).collect()
 }
 
 /// The number of each slide's photo.
@@ -87,13 +83,13 @@ fn every_kind_of_card_shows_the_chosen_photo_and_words() {
 #[test]
 fn a_photo_without_words_gets_its_title_unless_the_writer_wants_it_bare() {
     let post = json!({ "title": "Fresh from the oven", "photo": OVEN });
-    let titled = pictures_of(json!({ "general": [] }), json!([post])).remove(0);
+    let titled = pictures_of(json!({ "business": "Quay Bakery" }), json!([post])).remove(0);
     assert_eq!((titled.bare, titled.slides[0].title()), (None, "Fresh from the oven"));
     for (why, above, post) in [
         ("an answer to an older brief", json!({}), post.clone()),
         ("lettering", json!({ "poor": [OVEN] }), post),
-        ("no card", json!({ "general": [] }), json!({ "title": "Fresh", "photo": OVEN, "card": null })),
-        ("no title", json!({ "general": [] }), json!({ "photo": OVEN })),
+        ("no card", json!({ "business": "Quay Bakery" }), json!({ "title": "Fresh", "photo": OVEN, "card": null })),
+        ("no title", json!({ "business": "Quay Bakery" }), json!({ "photo": OVEN })),
     ] {
         assert_eq!(pictures_of(above, json!([post]))[0].bare, Some(media(OVEN)), "{why}");
     }
@@ -104,7 +100,9 @@ fn a_title_on_a_card_and_a_slides_photo_are_checked() {
     let week = week();
     let problems = |mut post: Value| {
         post["support"] = json!(["Tom Okafor looks after the counter."]);
-        Checker::new(&week).check(&read(json!({ "general": [] }), json!([post])).posts[0], week.today, &[]).problems
+        Checker::new(&week)
+            .check(&read(json!({ "business": "Quay Bakery" }), json!([post])).posts[0], week.today, &[])
+            .problems
     };
     assert_eq!(problems(json!({ "title": "At the counter", "photo": SHOP })), []);
     assert_ne!(problems(json!({ "title": "Now only £1.99", "photo": SHOP })), []);
@@ -114,78 +112,98 @@ fn a_title_on_a_card_and_a_slides_photo_are_checked() {
 }
 
 #[test]
-fn only_good_general_photos_are_borrowed_and_unused_ones_first() {
-    let above = json!({ "general": [PRIYA, RYE, OVEN, SHOP, FLOUR, 9999], "poor": [OVEN] });
+fn a_post_gets_no_photo_that_was_not_chosen_for_it() {
     let card = json!({ "card": "Baked at dawn" });
-    let chosen = json!({ "card": "Our door", "photo": SHOP });
-    let week = pictures_of(above.clone(), json!([card, card, card, chosen, card, card]));
-    assert_eq!(covers(&week), [Some(FLOUR), Some(SHOP), Some(FLOUR), Some(SHOP), None, None]);
-
-    let quoted = json!({ "card": { "headline": "The best rye", "author": "Helen Marsh" } });
-    let person = json!({ "format": "person", "card": "Meet Tom" });
-    assert_eq!(covers(&pictures_of(above, json!([quoted, person]))), [None, None]);
+    let about = json!({ "title": "Our story", "support": ["We opened in Whitby in 2011. We don’t deliver."] });
+    let posts = json!([card, { "card": "Our door", "photo": SHOP }, about]);
+    let of_an_earlier_request = json!({ "general": [SHOP, FLOUR], "backdrops": [OVEN] });
+    assert_eq!(read(of_an_earlier_request.clone(), posts.clone()).left_over, [""; 0]);
+    for above in [json!({}), of_an_earlier_request] {
+        assert_eq!(covers(&pictures_of(above, posts.clone())), [None, Some(SHOP), None]);
+    }
 }
 
 #[test]
-fn a_backdrop_comes_after_an_unused_photo_and_may_lie_behind_a_quotation() {
-    let above = json!({ "general": [SHOP], "backdrops": [SHOP, PRIYA, RYE] });
-    let card = json!({ "card": { "headline": "Baked at dawn", "icon": "bread" } });
-    let quoted = json!({ "card": { "headline": "The best rye", "author": "Helen Marsh" } });
-    let week = pictures_of(above, json!([card, card, quoted, card, card, card, card]));
-    assert_eq!(covers(&week), [Some(SHOP), None, Some(SHOP), None, Some(SHOP), None, None]);
-    let backdrops: Vec<usize> = (0..7).filter(|at| week[*at].design.layout == Some(Layout::Backdrop)).collect();
-    assert_eq!(backdrops, [2, 4]);
-}
-
-#[test]
-fn a_persons_card_gets_no_backdrop_and_both_briefs_say_so() {
-    let person = json!({ "format": "person", "card": "Meet Tom" });
-    assert_eq!(covers(&pictures_of(json!({ "general": [], "backdrops": [SHOP] }), json!([person]))), [None]);
+fn both_briefs_ask_for_the_subject_and_a_true_headline() {
     let mut short = week();
     assistant::week::form::shorten(&mut short);
     for brief in [week().brief(), short.brief()] {
-        assert!(brief.contains("reads as its caption") && brief.contains("takes no backdrop"), "{brief}");
+        assert!(brief.contains("reads as its caption") && brief.contains("\"subject\""), "{brief}");
+    }
+}
+
+/// Each slide's mark.
+fn subjects(post: &Value) -> Vec<Option<[u8; 4]>> {
+    let slides = pictures_of(json!({}), json!([post])).remove(0).slides;
+    slides.iter().map(|slide| slide.subject.map(|one| [one.left, one.top, one.right, one.bottom])).collect()
+}
+
+#[test]
+fn a_mark_goes_with_its_photo_and_nonsense_is_ignored() {
+    let marked = |subject: Value| subjects(&json!({ "card": "Our door", "photo": SHOP, "subject": subject }));
+    for subject in [json!("10, 20, 60, 90"), json!([10, 20.2, 60, 90]), json!("[10%, 20%, 60%, 90%]")] {
+        assert_eq!(marked(subject), [Some([10, 20, 60, 90])]);
+    }
+    for nonsense in [
+        "left, top, right, bottom",
+        "60, 20, 10, 90",
+        "10, 20, 60",
+        "-5, 0, 50, 50",
+        "0, 0, 640, 480",
+        "0.1, 0.2, 0.6, 0.9",
+    ] {
+        assert_eq!(marked(json!(nonsense)), [None], "{nonsense}");
+    }
+    let point = json!({ "headline": "Bake", "text": "An hour on stone.", "photo": RYE, "subject": [5, 5, 50, 50] });
+    let carousel = json!({ "card": "How it is made", "slides": [point] });
+    assert_eq!(subjects(&carousel), [Some([5, 5, 50, 50]); 2]);
+    assert_eq!(read(json!({}), json!([carousel])).left_over, [""; 0]);
+}
+
+#[test]
+fn any_mark_is_a_box_in_the_photo_or_none() {
+    let mut random = fastrand::Rng::with_seed(4);
+    let words = ["0", "2", "40", "55.5", "100", "101", "-1", "1e2", "NaN", "x", "%"];
+    for _ in 0..200 {
+        let mark = Vec::from_iter((0..random.usize(3..6)).map(|_| words[random.usize(..words.len())])).join(", ");
+        let found = subjects(&json!({ "card": "Our door", "photo": SHOP, "subject": mark }))[0];
+        let is_box = |[left, top, right, bottom]: [u8; 4]| left < right && top < bottom && right.max(bottom) <= 100;
+        assert!(found.is_none_or(is_box), "{mark}");
     }
 }
 
 #[test]
 fn a_number_that_no_photo_has_is_kept_for_the_report() {
-    let picture = pictures_of(json!({ "general": [SHOP] }), json!([{ "card": "Hello", "photo": 9999 }])).remove(0);
-    assert_eq!((photos(&picture), picture.chosen), (vec![Some(SHOP)], vec![None]));
+    let picture = pictures_of(json!({}), json!([{ "card": "Hello", "photo": 9999 }])).remove(0);
+    assert_eq!((photos(&picture), picture.chosen), (vec![None], vec![None]));
 }
 
 #[test]
 fn no_slide_is_nearly_empty() {
-    let carousel = |general: Value, slides: Value| {
-        pictures_of(json!({ "general": general }), json!([{ "card": "How it is made", "slides": slides }])).remove(0)
-    };
+    let carousel =
+        |slides: Value| pictures_of(json!({}), json!([{ "card": "How it is made", "slides": slides }])).remove(0);
     let mix = json!({ "headline": "Mix", "text": "Flour meets water." });
     let bake = json!({ "headline": "Bake", "text": "An hour on stone.", "photo": RYE });
 
-    let with_photos = carousel(json!([SHOP, FLOUR]), json!([mix, "Wait", bake]));
-    assert_eq!(photos(&with_photos), [Some(SHOP), None, Some(FLOUR), Some(RYE)], "a mere heading borrows first");
-
-    let merged = carousel(json!([]), json!([mix, "Wait", bake]));
+    let merged = carousel(json!([mix, "Wait", bake]));
     assert_eq!(photos(&merged), [Some(RYE), None, Some(RYE)], "the cover takes a slide's photo");
     assert_eq!(merged.slides[1].fields["text"], "Flour meets water.\nWait");
 
-    let list = carousel(json!([SHOP, FLOUR]), json!(["Mix", "Wait", "Bake"]));
-    assert_eq!((photos(&list), list.slides[0].template.as_str()), (vec![Some(SHOP)], "list"));
+    let list = carousel(json!(["Mix", "Wait", "Bake"]));
+    assert_eq!((photos(&list), list.slides[0].template.as_str()), (vec![None], "list"));
     assert_eq!(list.slides[0].fields["items"], "Mix\nWait\nBake");
 }
 
 #[test]
-fn a_slide_keeps_its_icon_and_prefers_it_to_a_repeated_photo() {
-    let plain = json!({ "card": "Baked at dawn" });
+fn a_slide_keeps_its_icon() {
     let slides = json!([
         { "headline": "Mix", "text": "Flour meets water.", "icon": "bowl-food" },
         "Wait",
         { "headline": "Bake", "text": "An hour on stone.", "icon": ["oven", "fire"] },
     ]);
     let with_icons = json!({ "card": { "headline": "How it is made", "icon": "bread" }, "slides": slides });
-    let week = pictures_of(json!({ "general": [SHOP] }), json!([plain, plain, with_icons, plain]));
-    assert_eq!(covers(&week), [Some(SHOP), None, None, Some(SHOP)]);
-    let icons: Vec<String> = week[2].designs().into_iter().map(|design| design.icon).collect();
+    let designs = pictures_of(json!({}), json!([with_icons]))[0].designs();
+    let icons: Vec<String> = designs.into_iter().map(|design| design.icon).collect();
     assert_eq!(icons, ["bread", "bowl-food", "oven, fire"], "a merged slide shifts none");
 }
 
@@ -195,7 +213,11 @@ fn a_business_name_counts_only_if_the_material_has_it() {
     assert_eq!(["harvest SUPPER!", "Harvest Sup", "Pixel Studio", "…"].map(known), [true, false, false, false]);
     let pasted = format!("{}\n{}", week().brief(), json!({ "slot": "2030-01-07 10:00", "text": "Come in." }));
     let example = Remarks::of(&Plan::read(&pasted).unwrap());
-    assert_eq!((example.business_in(&week()), &example.general), (None, &None), "the brief's example says nothing");
+    assert_eq!(example.business_in(&week()), None, "the brief's example says nothing");
+    for hostile in ["Harvest\u{7} Supper", "Harvest\nSupper", "\u{202e}Harvest Supper", "<Harvest Supper>"] {
+        let remarks = Remarks::of(&read(json!({ "business": hostile }), json!([{}])));
+        assert_eq!(remarks.business_in(&week()), None, "{hostile:?}");
+    }
 }
 
 /// A post that its writer meant as a Reel, with these photos on its slides.
@@ -212,31 +234,10 @@ fn a_reel_needs_three_good_photos_of_its_own_and_closes_with_a_spare_slide() {
     };
     assert_eq!(read(json!({}), reel(&[SHOP, FLOUR, OVEN])).unwrap(), "carousel_middle");
     assert_eq!(read(json!({}), reel(&[SHOP, FLOUR, OVEN, 7])).unwrap(), "carousel_last");
-    assert_eq!(read(json!({ "general": [OVEN] }), reel(&[SHOP, FLOUR, 7])), None);
+    assert_eq!(read(json!({}), reel(&[SHOP, FLOUR, 7])), None);
     assert_eq!(read(json!({}), reel(&[SHOP, FLOUR, FLOUR, SHOP])), None);
     assert_eq!(read(json!({ "poor": [FLOUR] }), reel(&[SHOP, FLOUR, OVEN, RYE])), None);
     let mut carousel = reel(&[SHOP, FLOUR, OVEN]);
     carousel["reel"] = json!(false);
     assert_eq!(read(json!({}), carousel), None);
-}
-
-#[test]
-fn a_reel_leaves_its_later_photos_to_the_other_posts() {
-    let plain = json!({ "card": { "headline": "Come in", "icon": "door" } });
-    let pictures =
-        pictures_of(json!({ "general": [SHOP, FLOUR, OVEN] }), json!([reel(&[SHOP, FLOUR, OVEN]), plain, plain]));
-    assert_eq!(covers(&pictures), [Some(SHOP), Some(FLOUR), Some(OVEN)]);
-}
-
-#[test]
-fn a_borrowed_photo_is_marked_and_has_the_writers_description_from_another_post() {
-    let card = json!({ "headline": "Come in" });
-    let posts = json!([
-        { "card": card, "photo": OVEN, "alt": "A brick oven" },
-        { "card": card, "photo": RYE },
-        { "card": card },
-    ]);
-    let pictures = pictures_of(json!({ "general": [OVEN] }), posts);
-    assert_eq!(Vec::from_iter(pictures.iter().map(|picture| picture.is_borrowed)), [false, false, true]);
-    assert_eq!((covers(&pictures)[2], pictures[2].alt.as_str()), (Some(OVEN), "A brick oven"));
 }

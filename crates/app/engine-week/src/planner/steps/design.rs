@@ -9,7 +9,7 @@ use super::{CheckedPlan, Placed};
 use crate::planner::compose::Composed;
 use crate::planner::slots::Place;
 use crate::planner::stored::{self, Entry};
-use crate::planner::{Planner, notes};
+use crate::planner::{Planner, name, notes};
 
 pub(in crate::planner) struct DesignedPlan {
     pub plan: CheckedPlan,
@@ -32,6 +32,8 @@ pub(in crate::planner) async fn design(
     let displaced = plan.placed.extract_if(.., |one| is_taken(planner, &one.place, &current));
     result.notes.extend(displaced.map(|one| notes::left_out(engine, &one.post)));
 
+    // the cards are signed with it
+    name::settle(&planner.call, &plan.week, &plan.remarks, result).await?;
     let pictures = planner.pictures_by_writer(&plan.week, &plan.remarks, &plan.placed).await?;
     // drawing takes most of the time, and the host limits how many pictures are drawn at once
     let mut composing = Vec::new();

@@ -15,7 +15,7 @@ use crate::planner::compose::Composed;
 use crate::planner::findings::Findings;
 use crate::planner::slots::Place;
 use crate::planner::stored::Entry;
-use crate::planner::{Planner, name, notes};
+use crate::planner::{Planner, notes};
 
 /// The drafts get `label`. Returns the new ones that suit a Reel.
 #[boxed::boxed]
@@ -49,7 +49,6 @@ pub(in crate::planner) async fn store(
         result.notes.extend(notes::marks(engine, post, &checked.marks));
     }
     planner.keep_preferences(&plan.remarks.preferences, result).await?;
-    name::suggest(&planner.call, &plan.week, &plan.remarks, result).await?;
     Ok(for_reels)
 }
 

@@ -1,6 +1,5 @@
 //! Keeps a carousel's slides from being nearly empty.
 
-use domain::id::MediaId;
 use domain::image_cards::Slide;
 
 /// Characters from which one line is enough for a slide.
@@ -13,25 +12,19 @@ fn words(point: &Slide) -> Vec<&str> {
     texts.map(String::as_str).filter(|text| !text.is_empty()).collect()
 }
 
-fn is_only_heading(point: &Slide) -> bool {
-    matches!(words(point).as_slice(), [only] if only.chars().count() < LINE_MIN)
-}
-
 fn is_nearly_empty(point: &Slide) -> bool {
-    point.photo.is_none() && is_only_heading(point)
+    point.photo.is_none() && matches!(words(point).as_slice(), [only] if only.chars().count() < LINE_MIN)
 }
 
-/// Gives the points after the cover a photo from `borrow`. Mere headings that get none become a list, or share a slide.
-pub(super) fn fill(slides: &mut Vec<Slide>, mut borrow: impl FnMut() -> Option<MediaId>) {
-    let mut points = slides.split_off(slides.len().min(1));
-    let could_be_list = points.len() <= ITEMS_MAX && points.iter().all(is_nearly_empty);
-    let mut lacking: Vec<&mut Slide> = points.iter_mut().filter(|point| point.photo.is_none()).collect();
-    lacking.sort_by_key(|point| !is_only_heading(point));
-    for point in lacking {
-        point.photo = borrow();
+/// Mere headings without a photo become a list, or share a slide. A cover without a photo shows the last point's.
+pub(super) fn filled(mut slides: Vec<Slide>) -> Vec<Slide> {
+    let points = slides.split_off(slides.len().min(1));
+    if let Some(cover) = slides.first_mut() {
+        cover.photo = cover.photo.or_else(|| points.iter().rev().find_map(|point| point.photo));
     }
+    let is_list = (1..=ITEMS_MAX).contains(&points.len()) && points.iter().all(is_nearly_empty);
     match slides.first_mut() {
-        Some(cover) if could_be_list && points.iter().any(is_nearly_empty) => {
+        Some(cover) if is_list => {
             let items: Vec<&str> = points.iter().flat_map(words).collect();
             "list".clone_into(&mut cover.template);
             cover.fields.remove("text");
@@ -39,6 +32,7 @@ pub(super) fn fill(slides: &mut Vec<Slide>, mut borrow: impl FnMut() -> Option<M
         }
         _ => slides.extend(merged(points)),
     }
+    slides
 }
 
 fn merged(points: Vec<Slide>) -> Vec<Slide> {

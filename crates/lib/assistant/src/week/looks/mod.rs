@@ -1,35 +1,32 @@
 //! The pictures of a writer's posts: which photo and which words each one shows.
 
-mod borrow;
 mod carousel;
 mod reel;
+mod subject;
 
 use std::collections::BTreeMap;
 
 use domain::document::plan_feedback::Preference;
-use domain::document::planned_draft::Topic;
 use domain::id::MediaId;
 use domain::image_cards::Slide;
-use domain::looks::{Design, Layout};
+use domain::looks::{Design, Subject};
+use domain::text::link;
 
-use self::borrow::Lender;
-pub use self::borrow::Spare;
 pub use self::reel::{Reels, ask_for};
+pub(super) use self::subject::{Marks, marks};
 use super::support::spaced;
 use super::{Plan, Post, Week};
 
 /// Characters of the text below a headline that leave a photo enough room.
 pub const BESIDE_PHOTO_MAX: usize = 100;
+/// More characters are a sentence of the material rather than a name.
+const NAME_MAX: usize = 60;
 
 /// What a writer says about the business, its photos and its owner, above the posts.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Remarks {
     /// The business's name as the writer reads it. May be empty.
     pub business: String,
-    /// The photos that suit any post, by number. `None` if the writer doesn't say.
-    pub general: Option<Vec<u32>>,
-    /// The photos without people or lettering, on which words may lie, by number. Sendoff itself misses too many faces.
-    pub backdrops: Vec<u32>,
     /// The photos that are blurred, clipped or lettered, by number.
     pub poor: Vec<u32>,
     /// Unchecked: see [`super::edits::evidence`].
@@ -41,12 +38,17 @@ impl Remarks {
         plan.remarks.clone()
     }
 
-    /// `business`, if the material has that name.
+    /// `business`, if it is a name that the material has, with the same signs.
     pub fn business_in(&self, week: &Week) -> Option<&str> {
-        let name = spaced(&self.business);
+        let name = self.business.as_str();
+        let words = spaced(name);
+        let is_name = !words.trim().is_empty() && name.chars().count() <= NAME_MAX && link::find(name).is_empty();
+        let is_plain = |letter: char| letter.is_alphanumeric() || " '’.,-!".contains(letter);
+        let has_it = |text: &String| {
+            spaced(text).contains(&words) && name.chars().all(|letter| is_plain(letter) || text.contains(letter))
+        };
         let mut texts = week.sources.iter().flat_map(|one| [&one.topic.source.title, &one.topic.source.text]);
-        let is_known = !name.trim().is_empty() && texts.any(|text| spaced(text).contains(&name));
-        is_known.then_some(self.business.as_str())
+        (is_name && texts.any(has_it)).then_some(name)
     }
 }
 
@@ -54,7 +56,6 @@ impl Remarks {
 #[derive(Debug, Clone, Copy)]
 pub struct Wanted<'a> {
     pub post: &'a Post,
-    pub topic: &'a Topic,
     /// The photo that the owner gave for it, which comes before the writer's.
     pub own_photo: Option<MediaId>,
 }
@@ -74,8 +75,6 @@ pub struct Picture {
     pub alt: String,
     /// The photos that the writer chose. `None` stands for a number that no photo has.
     pub chosen: Vec<Option<MediaId>>,
-    /// The writer gave its first slide no photo, and it plainly shows one all the same.
-    pub is_borrowed: bool,
     /// Its slides are a Reel's script, and have enough photos of their own.
     pub is_reel: bool,
 }
@@ -89,6 +88,11 @@ impl Picture {
         Self { slides: vec![Slide { photo, ..slide }], ..Self::default() }
     }
 
+    /// That of its first photo.
+    pub fn subject(&self) -> Option<Subject> {
+        self.slides.first()?.subject
+    }
+
     /// One for each slide.
     pub fn designs(&self) -> Vec<Design> {
         let of_point = |point: &Slide| {
@@ -98,8 +102,8 @@ impl Picture {
         std::iter::once(self.design.clone()).chain(self.slides.iter().skip(1).map(of_point)).collect()
     }
 
-    /// With only the photos that were chosen for it.
-    fn as_chosen(week: &Week, remarks: &Remarks, wanted: &Wanted<'_>) -> Self {
+    /// With only the photos that were chosen for this post.
+    pub fn of_post(week: &Week, remarks: &Remarks, wanted: &Wanted<'_>) -> Self {
         let post = wanted.post;
         let media = |number: u32| week.photo(number).map(|photo| photo.media);
         let writers = post.photo.and_then(media);
@@ -112,47 +116,19 @@ impl Picture {
         }
         let poor: Vec<MediaId> = remarks.poor.iter().copied().filter_map(media).collect();
         let script = if post.is_reel() { reel::script(&slides, &poor) } else { None };
+        let is_reel = script.is_some();
+        let mut slides = script.unwrap_or_else(|| carousel::filled(slides));
+        for slide in &mut slides {
+            slide.subject = slide.photo.and_then(|photo| subject::of(week, post, photo));
+        }
         Self {
-            is_borrowed: false,
-            is_reel: script.is_some(),
+            is_reel,
             bare: first.filter(|_| !post.has_card_words()),
-            slides: script.unwrap_or(slides),
+            slides,
             icons: post.slide_icons.clone(),
             design: Design { stress: post.stress.clone(), icon: post.icon.clone(), ..Design::default() },
             alt: if first.is_some() && first == writers { post.alt.clone() } else { String::new() },
             chosen: post.photo.into_iter().chain(of_points().flatten()).map(media).collect(),
         }
     }
-}
-
-/// What the writer says of this photo in any post. The library may only have a site's keywords.
-fn description<'a>(week: &Week, posts: &[Wanted<'a>], media: MediaId) -> Option<&'a str> {
-    let shows_it = |post: &Post| post.photo.and_then(|number| week.photo(number)).is_some_and(|one| one.media == media);
-    posts.iter().map(|one| one.post).find(|post| shows_it(post) && !post.alt.is_empty()).map(|post| post.alt.as_str())
-}
-
-/// One picture for each post, which are in the order of their times.
-pub fn pictures(week: &Week, remarks: &Remarks, spare: Spare, posts: &[Wanted<'_>]) -> Vec<Picture> {
-    let mut pictures: Vec<Picture> = posts.iter().map(|wanted| Picture::as_chosen(week, remarks, wanted)).collect();
-    let mut lender = Lender::new(week, remarks, spare, posts, &pictures);
-    // a feed shows the first slides, so they borrow first
-    for (at, picture) in pictures.iter_mut().enumerate() {
-        let of_a_point = picture.slides.iter().rev().find_map(|slide| slide.photo);
-        if let Some(first) = picture.slides.first_mut().filter(|first| first.photo.is_none()) {
-            first.photo = lender.lend(at, false);
-            if first.photo.is_none() {
-                first.photo = lender.lend_backdrop(at);
-                picture.design.layout = first.photo.map(|_| Layout::Backdrop);
-            }
-            if first.photo.is_none() {
-                first.photo = lender.lend(at, picture.design.icon.is_empty()).or(of_a_point);
-            }
-            picture.is_borrowed = first.photo.is_some() && first.photo != of_a_point && picture.design.layout.is_none();
-            picture.alt = first.photo.and_then(|photo| description(week, posts, photo)).unwrap_or_default().to_owned();
-        }
-    }
-    for (at, picture) in pictures.iter_mut().enumerate().filter(|(_, picture)| !picture.is_reel) {
-        carousel::fill(&mut picture.slides, || lender.lend(at, picture.icons.is_empty()));
-    }
-    pictures
 }

@@ -31,7 +31,7 @@ fn are_scenes(slides: &[Slide], poor: &[MediaId]) -> bool {
 }
 
 /// The slides as a Reel's script. The last one says how to act, and becomes the closing card if the others are enough.
-/// `None` if they lack the photos: a Reel borrows none.
+/// `None` if they lack the photos.
 pub(super) fn script(slides: &[Slide], poor: &[MediaId]) -> Option<Vec<Slide>> {
     slides.first()?.photo?;
     let (last, scenes) = slides.split_last()?;
