@@ -93,11 +93,11 @@ impl Contents {
         extras.join("\n")
     }
 
-    /// Such as `2027-01-04 Mon Waffles 2.jpg`. The only file has no number.
+    /// Such as `2027-01-04 Mon Waffles 2.jpg`. The only file has no number, and ten or more sort as plain text.
     pub(crate) fn file_name(&self, stem: &str, index: usize, kind: MediaType) -> String {
         match self.files.len() {
             1 => format!("{stem}.{}", kind.extension()),
-            _ => format!("{stem} {}.{}", index + 1, kind.extension()),
+            count => format!("{stem} {:0digits$}.{}", index + 1, kind.extension(), digits = count.to_string().len()),
         }
     }
 }

@@ -172,11 +172,6 @@ pub(super) async fn give_accounts(call: &Call, persona: PersonaId) -> Result<(),
     Ok(())
 }
 
-/// Not every computer has a font for emoji, and a card without one would hold its post back.
-const fn is_drawable(letter: char) -> bool {
-    !matches!(letter, '\u{2300}'..='\u{2bff}' | '\u{200d}' | '\u{fe0f}' | '\u{1f000}'..='\u{1faff}')
-}
-
 /// The first sentence, and as many more as look good on a card.
 fn opening(answer: &str) -> Option<&str> {
     let mut starts = meaning::sentences(answer).into_iter().filter_map(|sentence| answer.get(..sentence.end));
@@ -213,8 +208,7 @@ fn news_card(text: &str, format: Option<Format>) -> Option<Fields> {
 
 /// The first sentence as a headline, without the hashtags and links that close it. `None` if it doesn't suit a photo.
 pub(super) fn cover(text: &str) -> Option<Slide> {
-    let mut sentence = text.get(..meaning::sentences(text).first()?.end)?.to_owned();
-    sentence.retain(is_drawable);
+    let sentence = text.get(..meaning::sentences(text).first()?.end)?;
     let mut words = Vec::from_iter(sentence.split_whitespace());
     while words.pop_if(|last| meaning::references::is_reference(last)).is_some() {}
     let headline = words.join(" ");
@@ -276,7 +270,6 @@ impl Planner {
         if let Some(fields) = news_card(&topic.source.text, format).filter(|_| kind == OwnKind::News) {
             slide.fields = fields;
         }
-        slide.fields.values_mut().for_each(|words| words.retain(is_drawable));
         slide.fields
     }
 
