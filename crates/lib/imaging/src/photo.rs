@@ -9,6 +9,13 @@ use crate::{Decoders, Error, Format, OPAQUE_BYTES, PREVIEW_SIDE, Taken, decode, 
 const TILES: usize = 4;
 /// Added to an edge's squared contrast, so that noise on a plain wall doesn't count as detail.
 const NOISE: f64 = 200.0;
+/// A pixel whose neighbours differ by at least the root of this is on an edge.
+const EDGE_MIN: i64 = 64;
+/// Added to the edges' squared contrast for each of their pixels, and once, so that a few specks don't count.
+const EDGE_NOISE: i64 = 20;
+const SPECKS: i64 = 3_000;
+/// Noise raises the measure of edges alone, so it counts less.
+const EDGE_WEIGHT: f64 = 0.64;
 /// Cells on each side of a fingerprint.
 const GRID: u32 = 12;
 
@@ -64,6 +71,7 @@ fn quick_jpeg(image: &DynamicImage) -> Option<Vec<u8>> {
 }
 
 /// The best tile counts, because a portrait's background is blurred on purpose. Its worst direction counts, because shake blurs one.
+/// A pale thing on a plain ground has hardly any detail, so its edges are also measured alone.
 fn sharpness(image: &GrayImage) -> u16 {
     let (width, pixels) = (image.width() as usize, image.as_raw());
     // two pixels on each side are only neighbours
@@ -74,14 +82,24 @@ fn sharpness(image: &GrayImage) -> u16 {
     let value = |at: usize| pixels.get(at).copied().map_or(0, i64::from);
     let detail = |tile: usize, step: usize| {
         let corner = (2 + tile / TILES * down) * width + 2 + tile % TILES * across;
-        let (mut fine, mut coarse) = (0, 0);
+        let mut fine = 0;
+        let mut coarse = 0;
+        let mut edge_fine = 0;
+        let mut edge_coarse = SPECKS;
         for start in (corner..).step_by(width).take(down) {
             for at in start..start + across {
-                fine += (value(at + step) + value(at - step) - 2 * value(at)).pow(2);
-                coarse += (value(at + 2 * step) - value(at - 2 * step)).pow(2);
+                let curve = (value(at + step) + value(at - step) - 2 * value(at)).pow(2);
+                let contrast = (value(at + 2 * step) - value(at - 2 * step)).pow(2);
+                fine += curve;
+                coarse += contrast;
+                if contrast >= EDGE_MIN {
+                    edge_fine += curve;
+                    edge_coarse += contrast + EDGE_NOISE;
+                }
             }
         }
-        fine as f64 / (coarse as f64 + NOISE * (across * down) as f64)
+        let of_all = fine as f64 / (coarse as f64 + NOISE * (across * down) as f64);
+        of_all.max(EDGE_WEIGHT * edge_fine as f64 / edge_coarse as f64)
     };
     let steps = [1, width - 1, width, width + 1];
     let worst = |tile| steps.iter().map(|step| detail(tile, *step)).fold(f64::MAX, f64::min);

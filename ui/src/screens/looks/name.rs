@@ -1,6 +1,6 @@
-//! The business's name as a week's writer read it, if that differs from the persona's.
+//! The business's name as a week's writer read it, if that replaced a guess or differs from the persona's.
 
-use contract::looks::{AnswerSuggestedName, GetSuggestedName};
+use contract::looks::{AnswerSuggestedName, GetReplacedName, GetSuggestedName};
 use domain::id::PersonaId;
 use yew::prelude::*;
 
@@ -20,6 +20,20 @@ pub fn SuggestedName(&Props { persona }: &Props) -> Html {
     let t = texts.looks;
     let current = use_name(persona);
     let suggested = use_query(GetSuggestedName { persona }).data.and_then(|name| (*name).clone());
+    let replaced = use_query(GetReplacedName { persona }).data.and_then(|name| (*name).clone());
+    if let Some((guess, current)) = replaced.as_ref().zip(current.as_ref()) {
+        let answer = |accept: bool| {
+            let toaster = toaster.clone();
+            move |_: MouseEvent| toaster.run_quietly(AnswerSuggestedName { persona, accept })
+        };
+        let actions = html! {
+            <>
+                <Button id="restore-name" look={Look::Quiet} onclick={answer(false)}>{ t.restore_name() }</Button>
+                <Button id="keep-new-name" onclick={answer(true)}>{ t.keep_new_name() }</Button>
+            </>
+        };
+        return html! { <div id="replaced-name"><Notice {actions}>{ t.name_replaced(current, guess) }</Notice></div> };
+    }
     let Some((suggested, current)) = suggested.zip(current) else { return Html::default() };
     let question = t.name_differs(&suggested, &current);
     let accept = {

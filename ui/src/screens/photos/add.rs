@@ -11,7 +11,7 @@ use jiff::Timestamp;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
-use super::{Change, aside_label, error_notice, problem_notices};
+use super::{AsidePhotos, Change, aside_label, error_notice, problem_notices};
 use crate::backend::{call, use_action};
 use crate::components::{Button, Icon, Look};
 use crate::files::{self, files_of, hang_over};
@@ -215,6 +215,7 @@ pub fn DropZone(props: &Props) -> Html {
             </div>
             { photos.status.clone() }
             { props.children.clone() }
+            <AsidePhotos persona={props.persona} only_described=true />
         </div>
     }
 }

@@ -1,6 +1,7 @@
 //! Posts from phone photos: add them, and write one line about each group.
 
 mod add;
+mod aside;
 mod folder;
 mod group;
 
@@ -14,6 +15,7 @@ use yew::prelude::*;
 
 use self::add::DropZone;
 pub use self::add::{Uploading, use_upload};
+pub use self::aside::AsidePhotos;
 use self::folder::Folder;
 use self::group::Group;
 use crate::backend::use_query;

@@ -23,7 +23,7 @@ use crate::frame::team::use_team;
 use crate::frame::unload;
 use crate::i18n::use_texts;
 use crate::platform;
-use crate::screens::photos::{Uploading, use_upload};
+use crate::screens::photos::{AsidePhotos, Uploading, use_upload};
 use crate::screens::questions::refusal;
 
 /// Of the photos that wait for a post, so many are shown.
@@ -170,6 +170,7 @@ pub fn PhotoTray(props: &TrayProps) -> Html {
             </div>
             <p class="hint">{ t.photos_hint() }</p>
             { photos.status.clone() }
+            <AsidePhotos persona={props.persona} />
         </section>
     }
 }

@@ -261,7 +261,7 @@ pub fn Review(props: &Props) -> Html {
                         }
                         if let Some(error) = &scheduling.error { { failure(error, texts) } }
                         { writing.above.clone() }
-                        if may_edit { <RedrawQuestion {persona} /><SuggestedName {persona} /><UnplannedAccounts {persona} /> }
+                        if may_edit { <RedrawQuestion {persona} at_once=true /><SuggestedName {persona} /><UnplannedAccounts {persona} /> }
                         if lacks_account && (may_edit || !has_grid) { <NoAccount onconnect={connect} /> }
                         if may_edit && has_grid { <ReelNeeds {persona} reels={reels.clone()} /> }
                         if !is_writing && !lacks_account { { refused(&scheduling.held, &reels, &acts.run.reform(|post| (post, Act::Edit)), texts, &clock) } }

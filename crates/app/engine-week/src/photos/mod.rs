@@ -103,10 +103,12 @@ async fn list_photo_groups(call: &Call, command: ListPhotoGroups) -> Result<Vec<
     for Typed { id, text: group, .. } in all {
         let seen_before = seen.len();
         seen.extend(group.shots.iter().map(|shot| (group.persona, shot.file)));
-        if group.line.is_empty() && seen.len() > seen_before {
+        let is_listed = if command.described { !group.line.is_empty() } else { group.line.is_empty() };
+        if is_listed && seen.len() > seen_before {
             views.extend(photo_groups::view(id, &group, &files_of(&call.engine, &group).await?));
         }
     }
+    views.retain(|view| !command.described || !view.aside.is_empty());
     views.sort_by_key(|view| Reverse(view.taken));
     Ok(views)
 }
