@@ -4,6 +4,7 @@ use assistant::week::looks::{Picture, Remarks, Wanted};
 use assistant::week::{Checker, Photo, Plan, Week};
 use domain::assist::Problem;
 use domain::id::MediaId;
+use proptest::proptest;
 use serde_json::{Value, json};
 
 const SHOP: u32 = 1001;
@@ -160,12 +161,9 @@ fn a_mark_goes_with_its_photo_and_nonsense_is_ignored() {
     assert_eq!(read(json!({}), json!([carousel])).left_over, [""; 0]);
 }
 
-#[test]
-fn any_mark_is_a_box_in_the_photo_or_none() {
-    let mut random = fastrand::Rng::with_seed(4);
-    let words = ["0", "2", "40", "55.5", "100", "101", "-1", "1e2", "NaN", "x", "%"];
-    for _ in 0..200 {
-        let mark = Vec::from_iter((0..random.usize(3..6)).map(|_| words[random.usize(..words.len())])).join(", ");
+proptest! {
+    #[test]
+    fn any_mark_is_a_box_in_the_photo_or_none(mark in "((0|2|40|55.5|100|101|-1|1e2|NaN|x)%?, ){3,5}") {
         let found = subjects(&json!({ "card": "Our door", "photo": SHOP, "subject": mark }))[0];
         let is_box = |[left, top, right, bottom]: [u8; 4]| left < right && top < bottom && right.max(bottom) <= 100;
         assert!(found.is_none_or(is_box), "{mark}");
