@@ -77,6 +77,7 @@ mod picked;
 mod planner;
 mod plans;
 mod platforms;
+mod post_days;
 mod post_tile;
 mod queues;
 mod reels;

@@ -163,8 +163,46 @@ fn outdated_posts_stay_and_the_others_avoid_days_that_have_a_post() {
     let moves = Value::from_iter(list(&found["moves"]).iter().map(|one| json!([one["line"]["post"], one["to"]])));
     assert_eq!(
         moves,
-        json!([[oven, "2027-01-11T10:00:00Z"], [challah, "2027-01-15T11:00:00Z"], [later, "2027-01-15T14:00:00Z"]])
+        json!([[oven, "2027-01-11T10:00:00Z"], [challah, "2027-01-13T10:00:00Z"], [later, "2027-01-14T14:00:00Z"]])
     );
+}
+
+#[test]
+fn posts_about_days_that_are_over_stay_and_a_timeless_one_moves() {
+    let laptop = Computer::at(MONDAY);
+    let account = ada::add_manual(&laptop, "linkedin", "bakery");
+    let dated = [
+        "Scones are two for one until Saturday.",
+        "The oven is being serviced this Thursday.",
+        "Carols in the yard this weekend.",
+        "The new counter arrives in two days!",
+        "What a crowd we had last night.",
+    ];
+    let dated = dated.map(|text| post_in(&laptop, 1, text, &[&account]));
+    let timeless = post_in(&laptop, 2, "Our flour is milled in the valley.", &[&account]);
+    let laptop = after_a_week_off(laptop);
+    for post in dated.iter().chain([&timeless]) {
+        ada::until_status(&laptop, post, "your_turn");
+    }
+    let found = missed(&laptop);
+    assert_eq!(moving(&found), [timeless.as_str()], "{found}");
+    assert!(dated.iter().all(|post| why_left(&found, post) == "outdated"), "{found}");
+}
+
+#[test]
+fn a_planned_post_that_was_edited_to_say_today_stays() {
+    let laptop = Computer::at(MONDAY);
+    let persona = set_up(&laptop, &["linkedin"]);
+    let answer = json!({ "persona": persona, "question": "story/tool", "text": "Our bench scraper." });
+    let post = ask(&laptop, "answer_question", answer)["post"].take();
+    let mut stored = ask(&laptop, "get_post", json!({ "post": post }))["post"].take();
+    stored["draft"]["base"]["parts"][0]["text"] = json!("No bread today, the oven is cold.");
+    ask(&laptop, "edit_draft", json!({ "post": post, "read": stored["version"], "draft": stored["draft"] }));
+    let post = post.as_str().unwrap();
+    schedule_in(&laptop, post, 26);
+    let laptop = after_a_week_off(laptop);
+    ada::until_status(&laptop, post, "your_turn");
+    assert_eq!(why_left(&missed(&laptop), post), "outdated");
 }
 
 #[test]

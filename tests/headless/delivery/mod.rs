@@ -2,6 +2,7 @@
 
 mod blocked;
 mod by_hand;
+mod days;
 pub mod duplicates;
 pub mod edits;
 mod first_post;

@@ -29,7 +29,7 @@ const UNSCOPED: &str = "
     list_oauth_apps list_webhooks list_webhook_deliveries get_plan get_subscription preview_plan_change get_brand
     get_white_label list_client_links get_phone_link list_guests list_guest_links list_audit export_audit
     get_conversation list_conversation_viewers get_job_log save_images get_machine_backup get_alarms get_phone_posts
-    preview_posts_change get_headline_font get_website find_cards get_file_texts list_countries
+    preview_posts_change check_move get_headline_font get_website find_cards get_file_texts list_countries
     get_phone_page get_look preview_look get_card_design list_cards_to_redraw get_suggested_name
     get_replaced_name list_posted_early";
 

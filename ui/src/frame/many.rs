@@ -11,6 +11,7 @@ use ui_state::backend::{call, call_step};
 use ui_state::frame::many::{said, with_the_rest};
 
 use super::context::{Toaster, Undoable};
+use super::moves::before_move;
 
 impl Undoable for PostsChanged {
     fn undo(&self) -> Option<u64> {
@@ -20,7 +21,7 @@ impl Undoable for PostsChanged {
 
 impl Toaster {
     /// Does `change` to these posts and says so, with an undo; `title` is what one alone is called. `then` gets the answer, or
-    /// nothing if it was refused for all.
+    /// nothing if it was refused for all or the user cancelled the move.
     pub fn change_posts(
         &self,
         posts: Vec<PostId>,
@@ -30,8 +31,23 @@ impl Toaster {
     ) {
         let (texts, asked, title) = (self.texts, posts.len(), title.to_owned());
         let command = ChangePosts { posts, change: change.clone() };
-        let reply = if matches!(change, PostsChange::Shift { .. }) { call_step(command) } else { call(command) };
-        self.settle_reply(reply, move |answer| said(texts, &change, asked, &title, answer), then);
+        self.change_if_wanted(command, move |answer| said(texts, &change, asked, &title, answer), then);
+    }
+
+    fn change_if_wanted(
+        &self,
+        command: ChangePosts,
+        text: impl FnOnce(&PostsChanged) -> String + 'static,
+        then: impl FnOnce(Option<&PostsChanged>) + 'static,
+    ) {
+        let toaster = self.clone();
+        before_move(command.posts.clone(), command.change.clone(), move |is_wanted| {
+            if !is_wanted {
+                return then(None);
+            }
+            let is_step = matches!(command.change, PostsChange::Shift { .. });
+            toaster.settle_reply(if is_step { call_step(command) } else { call(command) }, text, then);
+        });
     }
 
     /// As [`Toaster::change_posts`]: moves each post to its time. `to` says that time if there is only one.
@@ -51,13 +67,19 @@ impl Toaster {
             };
             with_the_rest(texts, done, asked, answer)
         };
-        self.settle(command, text, then);
+        self.change_if_wanted(command, text, then);
     }
 
-    /// Exchanges the times of these posts, so that the first goes out last.
-    pub fn reorder_posts(&self, posts: Vec<PostId>, done: String) {
+    /// Exchanges the times of these posts, so that the first goes out last. `times` are those that they will have.
+    pub fn reorder_posts(&self, posts: Vec<PostId>, times: BTreeMap<PostId, When>, done: String) {
         let (texts, asked) = (self.texts, posts.len());
-        self.run_saying(ReorderInstagramGrid { posts }, move |answer| with_the_rest(texts, done, asked, answer));
+        let toaster = self.clone();
+        before_move(posts.clone(), PostsChange::MoveEach { times }, move |is_wanted| {
+            if is_wanted {
+                let text = move |answer: &PostsChanged| with_the_rest(texts, done, asked, answer);
+                toaster.run_saying(ReorderInstagramGrid { posts }, text);
+            }
+        });
     }
 
     /// Copies posts as drafts, or to the same time one week later.

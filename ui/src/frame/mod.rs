@@ -12,6 +12,7 @@ pub mod intake;
 pub mod kept;
 mod keyboard;
 pub mod many;
+pub mod moves;
 pub mod navigation;
 mod palette;
 mod palette_words;

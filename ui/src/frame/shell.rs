@@ -80,6 +80,7 @@ pub fn Shell(props: &ShellProps) -> Html {
             </SimpleViewProvider>
             <VaultOnDemand />
             <super::quit::QuitDialog />
+            <super::moves::MoveQuestion />
             <ToastsView {toasts} {toaster} />
         </ContextProvider<Offers>>
         </ContextProvider<Toaster>>

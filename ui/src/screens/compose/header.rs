@@ -428,6 +428,7 @@ pub fn Header(props: &Props) -> Html {
                         on_edit={let choice = choice.clone(); Callback::from(move |edit| choice.set((*choice).clone().map(|latest| latest.edited(edit))))}
                         on_rhythm={let rhythm = rhythm.setter(); Callback::from(move |next| rhythm.set(next))}
                         on_schedule={schedule_now}
+                        days={html! { <super::days::PostDays sheet={props.sheet.clone()} /> }}
                         on_clear={let (choice, open) = (choice.clone(), open.clone()); Callback::from(move |()| if waiting { unschedule.emit(()) } else { choice.set(None); open.set(false) })}
                         on_close={let forget = forget.clone(); Callback::from(move |()| { forget.emit(()); platform::focus_id("pick-time") })} />
                 </div>

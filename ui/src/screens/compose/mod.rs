@@ -8,6 +8,7 @@ mod campaign;
 mod cards;
 mod checklist;
 pub mod comments;
+mod days;
 mod editor;
 mod emoji;
 mod first_comment;

@@ -161,6 +161,7 @@ pub fn StateNotices(props: &StateProps) -> Html {
             { held.unwrap_or_default() }
             { series.unwrap_or_default() }
             <super::original::OriginalNotice sheet={props.sheet.clone()} />
+            <super::days::DaysNotice sheet={props.sheet.clone()} />
             if props.publishing { <Notice>{ t.locked_publishing() }</Notice> }
         </div>
     }

@@ -44,6 +44,8 @@ pub struct Props {
     pub on_schedule: Callback<()>,
     pub on_clear: Callback<()>,
     pub on_close: Callback<()>,
+    /// The fields for the days on which it is true.
+    pub days: Html,
 }
 
 /// Free times of queues that are one press away.
@@ -128,6 +130,7 @@ pub fn Picker(props: &Props) -> Html {
                 <AudienceTime persona={belongs.persona} audience={belongs.audience} at={moment.schedule.at} />
             }
             <Repeat rhythm={props.rhythm.clone()} {when} series={props.series.clone()} on_change={props.on_rhythm.clone()} />
+            { props.days.clone() }
             // once it is scheduled, its deliveries say so
             if !props.scheduled { <StayOn in_team={props.awake.clone()} /> }
             <div class="row wrap">

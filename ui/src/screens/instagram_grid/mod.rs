@@ -132,7 +132,11 @@ fn Tiles(TilesProps { grid }: &TilesProps) -> Html {
                 Some((_, target)) if target.at == tile.at => toaster.point_out(t.same_time()),
                 Some((to, target)) => {
                     let said = texts.calendar.moved(&tile.title, &clock.moment(target.at));
-                    toaster.reorder_posts(reordered(tiles, from, to), said);
+                    let posts = reordered(tiles, from, to);
+                    let moving = tiles.iter().filter(|tile| tile.post.is_some_and(|post| posts.contains(&post)));
+                    let times = moving.filter_map(|tile| crate::screens::calendar::when(tile.at, &clock.zone_name));
+                    let times = posts.iter().copied().zip(times).collect();
+                    toaster.reorder_posts(posts, times, said);
                 }
                 None => toaster.point_out(t.cannot_move()),
             }

@@ -8,6 +8,7 @@ use contract::calendar::Calendar;
 use contract::posts::{Filter, PostLine};
 use contract::week_plan::{ListPlannedDrafts, MovePlannedDraft, PlannedDrafts};
 use domain::id::PostId;
+use domain::mutation::PostsChange;
 use domain::mutation::When;
 use domain::schedule::Schedule;
 use jiff::Timestamp;
@@ -17,6 +18,7 @@ use yew::prelude::*;
 
 use crate::backend::{Query, use_query};
 use crate::frame::context::{Clock, Toaster, use_clock, use_frame};
+use crate::frame::moves::before_move;
 use crate::screens::compose::desk::wish_for;
 
 thread_local! {
@@ -60,7 +62,14 @@ pub fn move_planned(line: &PostLine, to: Timestamp, toaster: &Toaster, clock: &C
     let t = clock.texts;
     match when(to, line.zone.as_deref().unwrap_or(&clock.zone_name)).filter(|_| to > clock.now) {
         Some(when) => {
-            toaster.run(MovePlannedDraft { post: line.post, when }, t.calendar.moved(&line.title, &clock.moment(to)));
+            let post = line.post;
+            let said = t.calendar.moved(&line.title, &clock.moment(to));
+            let toaster = toaster.clone();
+            before_move(vec![post], PostsChange::MoveTo { when: when.clone() }, move |is_wanted| {
+                if is_wanted {
+                    toaster.run(MovePlannedDraft { post, when }, said);
+                }
+            });
         }
         None => toaster.point_out(t.planner.time_passed()),
     }

@@ -5,8 +5,10 @@ use contract::accounts::ListAccounts;
 use contract::models::{GetAssistant, ModelFault};
 use contract::week_brief::PieceDrafted;
 use contract::week_plan::{CancelDraftWeek, DraftWeek, PlannedDraftView, ShortContext, Shortfall};
+use contract::week_schedule::GetWeekSchedule;
 use domain::document::client_decisions::ClientState;
 use domain::id::{PersonaId, PostId};
+use domain::job::{DAY_S, plus};
 use ui_state::screens::week_plan::CHAT;
 use yew::prelude::*;
 
@@ -28,6 +30,9 @@ use crate::screens::client_review::use_client_marks;
 use crate::screens::reels::Renders;
 use crate::state::keys::Cmd;
 use crate::state::month::moved;
+
+/// A week starts this long from now.
+const LEAD_S: i64 = 30 * 60;
 
 pub struct Writing {
     /// The unwritten week, with its own bar. It replaces the posts.
@@ -119,7 +124,14 @@ pub fn use_writing(
     let week = if *wish == Wish::Unwritten(Week::Following) { Week::Following } else { Week::This };
     let piece = if let Wish::Piece(piece) = &*wish { Some(piece) } else { None };
     let today = clock.today();
-    let first_day = move |week: Week| (week == Week::Following).then(|| moved(today, DAYS));
+    let schedule = use_query_if((week == Week::Following).then_some(GetWeekSchedule { persona: Some(persona) })).data;
+    // a week that is planned after today's slot ends on this weekday, so the following one starts a day later
+    let this_week_ends = plus(clock.now, i64::from(DAYS) * DAY_S + LEAD_S);
+    let is_on_last_day =
+        |draft: &PlannedDraftView| draft.when.local.date() == moved(today, DAYS) && draft.at < this_week_ends;
+    let scheduled = schedule.iter().flat_map(|schedule| &schedule.scheduled);
+    let ends_late = drafts.iter().copied().chain(scheduled).any(is_on_last_day);
+    let first_day = move |week: Week| (week == Week::Following).then(|| moved(today, DAYS + i32::from(ends_late)));
 
     let onanswer = {
         let wish = wish.clone();

@@ -1,16 +1,20 @@
-//! A planned draft's day and time, which a click changes.
+//! A planned draft's day and time, and the days on which it is true. A click changes them.
 
+use contract::posts::{EditDraft, GetPost};
 use contract::week_plan::MovePlannedDraft;
+use domain::days::Days;
 use domain::id::PostId;
-use domain::mutation::When;
+use domain::mutation::{PostsChange, When};
+use domain::post::Draft;
 use jiff::Timestamp;
 use jiff::civil::{Date, Time};
 use yew::prelude::*;
 
 use super::popover::{Popover, Side};
-use crate::backend::use_action;
-use crate::components::{Button, DateField, Field, Look, TimeField};
+use crate::backend::{use_action, use_query};
+use crate::components::{Button, DateField, DaysFields, Field, Look, TimeField};
 use crate::frame::context::use_frame;
+use crate::frame::moves::before_move;
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
@@ -61,26 +65,55 @@ fn Form(props: &FormProps) -> Html {
     let time = use_state_eq(|| now.time().strftime("%H:%M").to_string());
     let action = use_action();
     let local = day.parse::<Date>().ok().zip(time.parse::<Time>().ok()).map(|(day, time)| day.to_datetime(time));
-    let onsubmit = {
+    let Props { post, title, .. } = props.post.clone();
+    let stored = use_query(GetPost { post }).data;
+    let typed_days = use_state_eq(|| None::<Days>);
+    let stored_days = stored.as_ref().map_or(Days::ALL, |view| view.post.draft.days);
+    let days = typed_days.unwrap_or(stored_days);
+    let is_moved = local != Some(now);
+    let is_outside = is_moved && local.is_some_and(|local| !days.contains(local.date()));
+    let move_it = {
         let action = action.clone();
         let onclose = props.onclose.clone();
-        let Props { post, title, .. } = props.post.clone();
-        move |event: SubmitEvent| {
-            event.prevent_default();
-            let Some(local) = local else { return };
-            if local == now {
-                return onclose.emit(());
-            }
+        let toaster = toaster.clone();
+        Callback::from(move |()| {
+            let Some(local) = local.filter(|_| is_moved) else { return onclose.emit(()) };
             let when = When { local, zone: clock.zone_name.to_string(), fold: domain::schedule::Fold::default() };
             let said = texts.calendar.moved(&title, &texts.time.moment(local, clock.today()));
+            let action = action.clone();
             let toaster = toaster.clone();
             let onclose = onclose.clone();
-            action.run(MovePlannedDraft { post, when }, move |moved| {
-                toaster.done(said, &moved);
-                onclose.emit(());
+            before_move(vec![post], PostsChange::MoveTo { when: when.clone() }, move |is_wanted| {
+                if !is_wanted {
+                    return onclose.emit(());
+                }
+                action.run(MovePlannedDraft { post, when }, move |moved| {
+                    toaster.done(said, &moved);
+                    onclose.emit(());
+                });
+            });
+        })
+    };
+    let onsubmit = {
+        let action = action.clone();
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            if local.is_none() || is_outside {
+                return;
+            }
+            let Some(view) = stored.as_ref().filter(|_| days != stored_days) else { return move_it.emit(()) };
+            let base = view.post.draft.clone();
+            let draft = Draft { days, ..base.clone() };
+            let edit = EditDraft { post, read: view.post.version, draft, base: Some(Box::new(base)) };
+            let toaster = toaster.clone();
+            let move_it = move_it.clone();
+            action.run(edit, move |written| {
+                toaster.done(texts.post_days.changed(), &written);
+                move_it.emit(());
             });
         }
     };
+    let label = if !is_moved && days != stored_days { texts.post_days.save() } else { t.move_post() };
     html! {
         <form class="stack" {onsubmit}>
             <div class="planned-when">
@@ -91,9 +124,11 @@ fn Form(props: &FormProps) -> Html {
                     <TimeField id="planned-clock" value={(*time).clone()} onchange={time.setter().to_callback()} />
                 </Field>
             </div>
+            <DaysFields {days} onchange={typed_days.setter().to_callback().reform(Some)} />
+            if is_outside { <p class="field-error" role="alert">{ texts.post_days.refusal(days) }</p> }
             if let Some(error) = action.error() { <p class="field-error" role="alert">{ texts.error(error) }</p> }
             <div class="row">
-                <Button id="planned-move" look={Look::Go} submit=true disabled={local.is_none()} busy={action.is_busy()}>{ t.move_post() }</Button>
+                <Button id="planned-move" look={Look::Go} submit=true disabled={local.is_none() || is_outside} busy={action.is_busy()}>{ label }</Button>
                 <Button look={Look::Quiet} onclick={props.onclose.reform(|_: MouseEvent| ())}>{ texts.frame.cancel() }</Button>
             </div>
         </form>

@@ -5,6 +5,7 @@
 
 mod by_hand;
 mod cases;
+mod days;
 mod decisions;
 mod desk;
 mod edits;

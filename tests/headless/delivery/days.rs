@@ -1,0 +1,105 @@
+//! A post is scheduled, moved and handed over only on the days on which it is true.
+
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use crate::ada::{self, ask};
+use crate::assistant::week_plan::{drafts, list, set_up};
+use crate::computer::Computer;
+
+const MONDAY: &str = "2027-01-04T08:00:00Z";
+
+fn on(day: u8) -> Value {
+    json!({ "local": format!("2027-01-{day:02}T10:00:00"), "zone": "UTC", "fold": "first" })
+}
+
+fn stored(laptop: &Computer, post: &Value) -> Value {
+    ask(laptop, "get_post", json!({ "post": post }))["post"].take()
+}
+
+fn set_days(laptop: &Computer, post: &Value, days: Value) {
+    let mut old = stored(laptop, post);
+    old["draft"]["days"] = days;
+    ask(laptop, "edit_draft", json!({ "post": post, "read": old["version"], "draft": old["draft"] }));
+}
+
+fn scheduled(laptop: &Computer, account: &Value, text: &str, day: u8) -> Value {
+    let post = json!(ada::write(laptop, &ada::content(&[text]), &[account.as_str().unwrap()]));
+    ask(laptop, "schedule_post", json!({ "post": post, "read": stored(laptop, &post)["version"], "when": on(day) }));
+    post
+}
+
+fn refusal(laptop: &Computer, command: &str, request: Value) -> String {
+    laptop.call(command, request).unwrap_err().message
+}
+
+#[test]
+fn an_offer_is_not_moved_copied_or_handed_over_after_its_last_day() {
+    let laptop = Computer::at(MONDAY);
+    let account = ada::add_manual(&laptop, "linkedin", "bakery");
+    let post = scheduled(&laptop, &account, "Two loaves for the price of one.", 5);
+    set_days(&laptop, &post, json!({ "until": "2027-01-06" }));
+    let later = json!({ "posts": [post], "change": { "change": "shift", "days": 2 } });
+    assert!(refusal(&laptop, "change_posts", later).contains("until 2027-01-06"));
+    assert!(refusal(&laptop, "duplicate_posts", json!({ "posts": [post], "days": 7 })).contains("until 2027-01-06"));
+    let copy = ask(&laptop, "duplicate_posts", json!({ "posts": [post] }))["changed"][0].take();
+    assert_eq!(stored(&laptop, &copy)["draft"]["days"], json!({ "until": "2027-01-06" }));
+
+    let laptop = laptop.restarted_after(Duration::from_hours(4 * 24));
+    let id = post.as_str().unwrap();
+    ada::until_status(&laptop, id, "missed");
+    assert_eq!(ada::jobs(&laptop, id)[0]["reason"]["reason"], "outside_days");
+    assert_eq!(ask(&laptop, "get_missed_posts", json!({}))["left"][0]["why"], "outdated");
+    set_days(&laptop, &post, json!({}));
+    assert_eq!(ask(&laptop, "get_missed_posts", json!({}))["moves"][0]["line"]["post"], post);
+}
+
+#[test]
+fn a_move_is_questioned_only_if_it_would_make_the_words_wrong() {
+    let laptop = Computer::at(MONDAY);
+    let account = ada::add_manual(&laptop, "linkedin", "bakery");
+    let texts = ["The tasting is tomorrow.", "The tasting is on 9 January.", "We bake challah every Friday."];
+    let posts = texts.map(|text| scheduled(&laptop, &account, text, 5));
+    let shift = |days: u8| json!({ "posts": posts, "change": { "change": "shift", "days": days } });
+    let asked =
+        |days| Vec::from_iter(list(&ask(&laptop, "check_move", shift(days))).iter().map(|one| one["post"].clone()));
+    assert_eq!(asked(1), posts[..1]);
+    assert_eq!(asked(7), posts[..2]);
+    assert_eq!(ask(&laptop, "check_move", shift(1))[0]["words"], json!(["tomorrow"]));
+    assert_eq!(list(&ask(&laptop, "change_posts", shift(7))["changed"]).len(), 3, "scripts aren't asked");
+}
+
+#[test]
+fn news_that_says_tomorrow_late_at_night_stays_on_that_day() {
+    let laptop = Computer::at("2027-01-04T22:40:00Z");
+    let persona = set_up(&laptop, &["linkedin"]);
+    let news = json!({ "persona": persona, "text": "We open late tomorrow, because of a delivery." });
+    let post = ask(&laptop, "save_news", news)["post"].take();
+    let draft = drafts(&laptop).into_iter().find(|draft| draft["post"] == post).unwrap();
+    let day = &draft["when"]["local"].as_str().unwrap()[..10];
+    assert_eq!(stored(&laptop, &post)["draft"]["days"], json!({ "from": day, "until": day }));
+    assert!(refusal(&laptop, "move_planned_draft", json!({ "post": post, "when": on(6) })).contains(day));
+}
+
+#[test]
+fn a_writers_post_gets_the_days_that_make_sense() {
+    const FACT: &str = "The seeded rye is baked in a wood oven.";
+    let laptop = Computer::at(MONDAY);
+    let persona = set_up(&laptop, &["linkedin"]);
+    ask(&laptop, "save_fact", json!({ "persona": persona, "title": "Oven", "text": FACT }));
+    let write = |day: u8, text: &str, from: &str, until: &str| {
+        let slot = format!("2027-01-{day:02} 10:00");
+        json!({ "slot": slot, "format": "tip", "support": [FACT], "text": text, "true_from": from, "true_until": until })
+    };
+    let posts = [write(6, FACT, "2027-01-05", "2027-01-10"), write(7, "Wood makes the crust.", "soon", "1970-01-01")];
+    let answer = json!({ "posts": posts }).to_string();
+    let added = ask(&laptop, "import_week_plan", json!({ "persona": persona, "text": answer }))["added"].take();
+    assert_eq!(stored(&laptop, &added[0])["draft"]["days"], json!({ "from": "2027-01-05", "until": "2027-01-10" }));
+    assert_eq!(stored(&laptop, &added[1])["draft"]["days"], Value::Null);
+
+    set_days(&laptop, &added[0], json!({ "until": "2027-01-05" }));
+    let week = ask(&laptop, "get_week_schedule", json!({ "persona": persona }));
+    let held = list(&week["held"]).iter().find(|held| held["post"] == added[0]).unwrap();
+    assert_eq!(held["why"]["reject"]["reject"], "outside_days");
+}
