@@ -1,4 +1,4 @@
-### A planned draft’s warnings, and the second reading.
+### A planned draft’s warnings, and the last look.
 
 confirm = This is true
 # $words (String)
@@ -16,14 +16,29 @@ sold-out = Your facts say that “{ $name }” is sold out.
 quotation-not-found = This quotation isn’t in your sources: “{ $words }”
 no-source = It quotes none of your sources.
 # $words (String), $reason (String)
-meaning = The second reading doubts “{ $words }” { $reason }
+meaning = The last look doubts “{ $words }” { $reason }
 unsourced = Not in your sources
 underlined = Underlined words aren’t in your sources.
-meaning-unchecked = Prices, dates and names were checked. Meaning wasn’t, such as a missing “not” or another item’s price.
+meaning-unchecked = Sendoff compared prices, dates and names with your sources. It can’t judge meaning, or see whether a photo fits.
 language-unchecked = In this language, Sendoff can’t check claims, a missing “not”, or days when you are closed.
-ask-chat = Have a chat check the meaning
-copy-hint = Paste this request into a new chat. It has each sentence beside its source.
+ask-chat = Have a chat take a last look
+copy-hint = Paste this request into a new chat. It lists what would make you wince, each with its fix.
 copy = Copy the request
 no-answer = This isn’t an answer about these drafts. Copy the request again, and paste the chat’s whole answer.
-# $read (Number), $doubtful (Number)
-read = Drafts checked: { $read }. With a mistake: { $doubtful }.
+# $read (Number), $fixed (Number), $doubtful (Number)
+read = Drafts checked: { $read }. Fixed: { $fixed }. For you to decide: { $doubtful }.
+# $number (Number), $reason (String)
+picture = The last look doubts picture { $number }. { $reason }
+picture-is-fine = Keep the picture
+picture-kept = You kept the picture.
+use-other-photo = Use the suggested photo
+use-no-photo = Remove the photo
+use-whole-photo = Show the whole photo
+use-words = Use these words
+delete-sentence = Delete the sentence
+fix-applied = Fixed.
+sheet = The finished pictures, numbered
+paste-sheet = Paste the finished pictures there too
+no-last-look = It has had no last look, so meaning and photos are unchecked.
+last-look-words = A last look checked its meaning, but didn’t see its pictures.
+last-look-all = A last look checked its meaning and its pictures.

@@ -6,6 +6,7 @@ mod ask_small_models;
 mod ask_tasks;
 mod campaigns;
 mod facts;
+mod last_look;
 mod meaning;
 mod model_setup;
 mod models;

@@ -1,4 +1,4 @@
-//! Settling a planned draft's warnings, and the second reading.
+//! Settling a planned draft's warnings, and the last look at its words.
 
 use serde_json::{Value, json};
 
@@ -111,7 +111,7 @@ fn keeping_a_draft_confirms_none_of_its_words() {
 }
 
 #[test]
-fn the_second_reading_has_the_news_that_a_post_doesnt_quote() {
+fn the_last_look_has_the_news_that_a_post_doesnt_quote() {
     let scene = Scene::bare();
     set_up(&scene.laptop, &["linkedin"]);
     paste(&scene, json!({ "text": "Our seeded rye costs £5.20. Ask Mira for it.", "support": [RYE] }));
@@ -152,7 +152,7 @@ fn one_fix_corrects_every_text_and_the_card_and_is_no_edit() {
 }
 
 #[test]
-fn a_second_readings_finding_holds_the_draft_until_its_sentence_goes() {
+fn a_last_looks_finding_holds_the_draft_until_its_sentence_goes() {
     let scene = Scene::bare();
     set_up(&scene.laptop, &["linkedin"]);
     let card = json!({ "headline": "Seeded rye" });

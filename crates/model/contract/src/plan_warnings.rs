@@ -30,8 +30,17 @@ pub struct PlanWarnings {
 pub struct DraftWarnings {
     pub post: PostId,
     pub warnings: Vec<PlanWarning>,
+    /// What a last look has checked of the writer's version. `None` if it has had none.
+    pub last_look: Option<LookedAt>,
     /// Words that carry a claim, and that no source has. They hold nothing back.
     pub unsourced: Vec<String>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum LookedAt {
+    Words,
+    WordsAndPictures,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -281,7 +281,7 @@ pub fn Card(props: &Props) -> Html {
             }
             if may_edit && pictures.reel.is_some() { <reel::Settings draft={draft.clone()} /> }
             <footer class="planned-foot">
-                <Checked draft={draft.clone()} {has_passed} lacks_word_lists={props.lacks_word_lists} unsourced={in_checked} />
+                <Checked draft={draft.clone()} {has_passed} last_look={props.checks.as_ref().and_then(|checks| checks.last_look)} lacks_word_lists={props.lacks_word_lists} unsourced={in_checked} />
                 { pictures.thumbnails }
                 if !asks_for_change { { props.clients.answer(post) } }
             </footer>

@@ -187,7 +187,7 @@ pub fn Chat(props: &Props) -> Html {
                     }
                 </div>
                 if let Some(image) = sheet {
-                    <ContactSheet {image} />
+                    <ContactSheet {image} name={texts.week_plan.chat_photos()} step={texts.unwritten_week.paste_photos()} answer_field={super::answer::FIELD} />
                 } else {
                     <div class="chat-sites">
                         <Button id={COPY} look={if done.is_some() { Look::Plain } else { Look::Go }} icon={Icon::Copy} busy={is_busy} onclick={copy_for(offered)}>

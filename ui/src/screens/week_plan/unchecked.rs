@@ -1,12 +1,13 @@
-//! Says once what the checks couldn't see, and has a chat read the plan a second time.
+//! Says once what the checks couldn't see, and has a chat take a last look.
 
 use std::rc::Rc;
 
 use contract::Code;
-use contract::plan_warnings::{GetSecondReading, ImportSecondReading, PlanWarnings};
+use contract::plan_warnings::{GetLastLook, ImportSecondReading, PlanWarnings};
 use domain::id::PersonaId;
 use yew::prelude::*;
 
+use super::contact_sheet::ContactSheet;
 use crate::backend::{call, use_action, use_query_if};
 use crate::components::{Button, Dialog, Icon, Look, Notice, NoticeTone, TextArea};
 use crate::frame::context::use_frame;
@@ -29,7 +30,7 @@ pub fn Unchecked(props: &Props) -> Html {
     let answer = use_state_eq(String::new);
     let importing = use_action();
     // it is fetched ahead, because a web view copies only during a click
-    let request = use_query_if(is_open.then_some(GetSecondReading { persona }));
+    let request = use_query_if(is_open.then_some(GetLastLook { persona }));
     let open = is_open.setter().to_callback();
     let import = {
         let answer = answer.clone();
@@ -43,7 +44,7 @@ pub fn Unchecked(props: &Props) -> Html {
             let toaster = toaster.clone();
             importing.try_spawn(async move {
                 let done = call(command).await?;
-                toaster.done_in_steps(t.read(done.read.len(), done.doubtful.len()), &done.undo);
+                toaster.done_in_steps(t.read(done.read.len(), done.fixed.len(), done.doubtful.len()), &done.undo);
                 answer.set(String::new());
                 is_open.set(false);
                 Ok(())
@@ -62,7 +63,9 @@ pub fn Unchecked(props: &Props) -> Html {
         Code::BadRequest if error.model.is_none() => t.no_answer().to_owned(),
         _ => texts.error(error),
     });
-    let text = request.data.as_deref().cloned().flatten();
+    let request = request.data.as_deref().and_then(Option::as_ref);
+    let text = request.map(|request| request.text.as_str());
+    let sheet = request.and_then(|request| request.sheet.clone());
     let footer = html! {
         <Button id="reading-import" look={Look::Go} disabled={answer.trim().is_empty()} busy={importing.is_busy()} onclick={import}>{ texts.week_plan.chat_import() }</Button>
     };
@@ -81,8 +84,11 @@ pub fn Unchecked(props: &Props) -> Html {
                     <div class="stack">
                         <p class="hint">{ t.copy_hint() }</p>
                         <div class="row">
-                            <Button id="reading-copy" icon={Icon::Copy} disabled={text.is_none()} onclick={toaster.copies(text.as_deref().unwrap_or_default())}>{ t.copy() }</Button>
+                            <Button id="reading-copy" icon={Icon::Copy} disabled={text.is_none()} onclick={toaster.copies(text.unwrap_or_default())}>{ t.copy() }</Button>
                         </div>
+                        if let Some(image) = sheet {
+                            <ContactSheet {image} name={t.sheet()} step={t.paste_sheet()} answer_field={FIELD} />
+                        }
                         <label class="label" for={FIELD}>{ texts.week_plan.chat_paste_step() }</label>
                         <TextArea id={FIELD} rows=3 label={texts.week_plan.chat_paste_step()} value={(*answer).clone()}
                             wrong={importing.error().is_some()} oninput={answer.setter().to_callback()} />

@@ -1,7 +1,7 @@
 //! A planned draft's warnings, each with what settles it, and its marked words.
 
 use contract::facts::ContradictionKind;
-use contract::plan_warnings::{Cause, ConfirmPlanWarning, FixPlanWarning, PlanWarning, Why};
+use contract::plan_warnings::{Cause, ConfirmPlanWarning, FixPlanWarning, PictureFix, PlanWarning, Why};
 use domain::id::PostId;
 use domain::text::closing;
 use yew::prelude::*;
@@ -16,6 +16,7 @@ fn sentence(warning: &PlanWarning, texts: &'static Texts) -> String {
     let t = texts.plan_warnings;
     let words = warning.words.as_deref().unwrap_or_default();
     match &warning.why {
+        Why::Picture { .. } if warning.confirmed => t.picture_kept().to_owned(),
         _ if warning.confirmed => t.confirmed(words),
         Why::Check { cause: Some(Cause::PastEvent), .. } => t.past_event(words),
         Why::Check { cause: Some(Cause::SoldOut), .. } => t.sold_out(words),
@@ -28,6 +29,20 @@ fn sentence(warning: &PlanWarning, texts: &'static Texts) -> String {
             ContradictionKind::Avoid => texts.facts.avoided(&contradiction.found),
         },
         Why::Meaning { reason } => t.meaning(words, reason),
+        Why::Picture { slide, reason, .. } => t.picture(slide + 1, reason),
+    }
+}
+
+/// The button that applies the fix.
+fn fix_label(why: &Why, fix: &str, texts: &'static Texts) -> String {
+    let t = texts.plan_warnings;
+    match why {
+        Why::Picture { fix: PictureFix::OtherPhoto(_), .. } => t.use_other_photo().to_owned(),
+        Why::Picture { fix: PictureFix::NoPhoto, .. } => t.use_no_photo().to_owned(),
+        Why::Picture { fix: PictureFix::WholePhoto, .. } => t.use_whole_photo().to_owned(),
+        Why::Meaning { .. } if fix.is_empty() => t.delete_sentence().to_owned(),
+        Why::Meaning { .. } => t.use_words().to_owned(),
+        _ => t.use_value(fix),
     }
 }
 
@@ -47,10 +62,13 @@ pub fn Warning(props: &Props) -> Html {
     let warning = &props.warning;
     let fixing = use_action();
     let words = warning.words.clone().unwrap_or_default();
+    let is_about_picture = matches!(warning.why, Why::Picture { .. });
+    let is_about_meaning = matches!(warning.why, Why::Meaning { .. });
     let confirm = {
         let toaster = toaster.clone();
         let command = ConfirmPlanWarning { post, words: words.clone(), confirmed: !warning.confirmed };
         Callback::from(move |_: MouseEvent| match command.confirmed {
+            true if is_about_picture => toaster.run(command.clone(), t.picture_kept()),
             true => toaster.run(command.clone(), t.confirmed(&command.words)),
             false => toaster.run_quietly(command.clone()),
         })
@@ -62,7 +80,11 @@ pub fn Warning(props: &Props) -> Html {
             let toaster = toaster.clone();
             let command = command.clone();
             fixing.try_spawn(async move {
-                let said = t.fixed(&command.fix);
+                let said = if is_about_picture || is_about_meaning {
+                    t.fix_applied().to_owned()
+                } else {
+                    t.fixed(&command.fix)
+                };
                 match call(command).await {
                     Ok(fixed) => toaster.done_in_steps(said, &fixed.undo),
                     Err(error) => toaster.fail(&error),
@@ -83,12 +105,15 @@ pub fn Warning(props: &Props) -> Html {
                 <Glyph icon={if warning.confirmed { Icon::Check } else { Icon::Warning }} /><bdi>{ sentence(warning, texts) }</bdi>
             </p>
             { passage.unwrap_or_default() }
+            if let Some(right) = warning.fix.as_ref().filter(|right| is_about_meaning && !right.is_empty()) {
+                <blockquote dir="auto">{ right }</blockquote>
+            }
             if props.may_edit && warning.words.is_some() {
                 <div class="row wrap">
                     if let Some(value) = &warning.fix {
-                        <Button class="planned-fix" busy={fixing.is_busy()} onclick={fix}>{ t.use_value(value) }</Button>
+                        <Button class="planned-fix" busy={fixing.is_busy()} onclick={fix}>{ fix_label(&warning.why, value, texts) }</Button>
                     }
-                    <Button class="planned-confirm" onclick={confirm}>{ if warning.confirmed { t.take_back() } else { t.confirm() } }</Button>
+                    <Button class="planned-confirm" onclick={confirm}>{ if warning.confirmed { t.take_back() } else if is_about_picture { t.picture_is_fine() } else { t.confirm() } }</Button>
                 </div>
             }
         </li>

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use assistant::lessons::current;
 use contract::ApiError;
+use contract::plan_warnings::LookedAt;
 use contract::program::Language;
 use domain::document::campaign::Campaign;
 use domain::document::chosen_picture::ChosenPicture;
@@ -137,7 +138,12 @@ impl Entry {
 
     /// A writer wrote it, and it has had no last look.
     pub(super) fn is_unread(&self) -> bool {
-        !self.proposal.model.is_empty() && !self.findings().any(|finding| *finding == Finding::Read)
+        !self.proposal.model.is_empty() && self.last_look().is_none()
+    }
+
+    pub(super) fn last_look(&self) -> Option<LookedAt> {
+        let has = |wanted: Finding| self.findings().any(|finding| *finding == wanted);
+        has(Finding::Read).then(|| if has(Finding::Seen) { LookedAt::WordsAndPictures } else { LookedAt::Words })
     }
 
     /// Nobody has kept, reserved, changed, renamed or discarded it, chosen its picture or settled one of its warnings.

@@ -41,7 +41,7 @@ async fn list_plan_warnings(call: &Call, command: ListPlanWarnings) -> Result<Pl
     let mut list = PlanWarnings::default();
     for entry in entries.iter().filter(|entry| entry.is_open()) {
         let Doubts { warnings, unsourced, .. } = with_fixes(&call.engine, entry).await?;
-        list.drafts.push(DraftWarnings { post: entry.post.id, warnings, unsourced });
+        list.drafts.push(DraftWarnings { post: entry.post.id, last_look: entry.last_look(), warnings, unsourced });
         list.unread.extend(entry.is_unread().then_some(entry.post.id));
     }
     // the week keeps showing a post once it is scheduled, and with it what was checked

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use super::week_checks::week;
 
 fn file(seed: u8) -> MediaId {
-    serde_json::from_value(json!(format!("{seed:02x}").repeat(32))).unwrap()
+    MediaId::of(&[seed])
 }
 
 fn look() -> LastLook {

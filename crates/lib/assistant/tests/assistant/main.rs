@@ -2,8 +2,8 @@
 
 mod checks;
 mod clean_up;
+mod last_look;
 mod news;
-mod news_days;
 mod news_pieces;
 mod pieces;
 mod planned;

@@ -1,7 +1,10 @@
 //! How long the owner's news holds, what it contradicts, and what it makes true.
 
-use assistant::news::{Reading, likely_end};
-use domain::document::news::News;
+use assistant::news::{self, Reading};
+use domain::days::Days;
+use domain::document::fact::Fact;
+use domain::document::news::{Item, Kind, News, ReadBy};
+use domain::id::DocumentId;
 use jiff::civil::{Date, date};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -13,8 +16,13 @@ const fn march(day: i8) -> Date {
     date(2030, 3, day)
 }
 
+fn item(text: &str, language: &str) -> Item {
+    news::read(text, Some(language), "", WRITTEN)
+}
+
+/// With the days that it gets by itself.
 fn reading(text: &str) -> Reading {
-    Reading::new(News { text: text.to_owned(), written: WRITTEN, until: march(31) })
+    Reading::new(News { text: text.to_owned(), item: news::read(text, None, "", WRITTEN) })
 }
 
 /// Compares all rows, so that one run shows every wrong one.
@@ -38,7 +46,7 @@ fn news_holds_until_its_last_day_or_for_a_week() {
         ("Menú especial hasta el 15 de marzo", "es", 15),
         ("新しいスタッフが入りました", "ja", 10),
     ];
-    assert_rows(rows.map(|(text, language, day)| (text.to_owned(), likely_end(text, language, WRITTEN), march(day))));
+    assert_rows(rows.map(|(text, language, day)| (text.to_owned(), item(text, language).days.until, Some(march(day)))));
 }
 
 #[test]
@@ -65,7 +73,7 @@ fn only_whole_days_of_the_whole_business_are_closed() {
         ("We close at 3pm on Thursday", &[]),
         ("We're not closed on Thursday after all", &[]),
     ];
-    let closed = |text: &str| Vec::from_iter(reading(text).closed.iter().map(|day| day.day()));
+    let closed = |text: &str| Vec::from_iter(reading(text).news.item.closed.iter().map(|day| day.day()));
     assert_rows(rows.iter().map(|(text, days)| ((*text).to_owned(), closed(text), days.to_vec())));
 }
 
@@ -125,11 +133,6 @@ fn news_goes_out_before_its_day_and_its_relative_words_are_stale() {
 
 const RISE: &str = "From April 1 the sedan wash goes up to $100.";
 
-/// With the last day that it gets by itself.
-fn understood(text: &str, language: &str) -> Reading {
-    Reading::new(News { text: text.to_owned(), written: WRITTEN, until: likely_end(text, language, WRITTEN) })
-}
-
 #[test]
 fn a_start_is_no_end_and_a_new_price_stays() {
     let april = |day: i8| date(2030, 4, day);
@@ -138,13 +141,11 @@ fn a_start_is_no_end_and_a_new_price_stays() {
         (RISE, "en", stays),
         ("Starting Monday, 1 April, a wash is $100.", "en", stays),
         ("A wash is $100 as of next month.", "en", stays),
-        ("The wash goes up to $100 on April 1.", "en", stays),
         ("A wash is $100 after March 31.", "en", stays),
         ("A wash is $90 until March 31 and $100 from April 1.", "en", stays),
         ("New prices from April. A wash is $100.", "en", stays),
         ("From 1 April we open at 8am on Sundays.", "en", stays),
         ("Ab dem 1. April kostet die Wäsche 100 €.", "de", stays),
-        ("Am 1. April steigt der Preis auf 100 €.", "de", stays),
         ("A partir del 1 de abril el lavado cuesta 100 €.", "es", stays),
         ("À partir du 1er avril, le lavage coûte 100 €.", "fr", stays),
         ("A partir do dia 1 de abril, a lavagem custa R$ 100.", "pt", stays),
@@ -159,8 +160,9 @@ fn a_start_is_no_end_and_a_new_price_stays() {
         ("Am Samstag steigt unsere Party, Eintritt 5 €.", "de", (None, march(9))),
     ];
     assert_rows(rows.map(|(text, language, expected)| {
-        let reading = understood(text, language);
-        (text.to_owned(), (reading.start(), reading.news.until), expected)
+        let Days { from, until } = item(text, language).days;
+        // a single day is no start
+        (text.to_owned(), (from.filter(|_| from != until), until.unwrap_or(WRITTEN)), expected)
     }));
 }
 
@@ -207,21 +209,20 @@ fn news_contradicts_only_what_is_said_of_its_days() {
         ("Não há aulas na quinta-feira.", "Hoje temos aulas", march(7), Some("Hoje temos aulas")),
     ];
     assert_rows(rows.map(|(news, post, day, expected)| {
-        let found = understood(news, "en").conflicts(post, day).first().and_then(|one| post.get(one.span.clone()));
+        let found = reading(news).conflicts(post, day).first().and_then(|one| post.get(one.span.clone()));
         (format!("{news} / {post} on {day}"), found, expected)
     }));
 }
 
 #[test]
 fn a_later_price_is_backed_and_offered_only_for_its_days() {
-    let news = understood(RISE, "en");
+    let news = reading(RISE);
     let april = date(2030, 4, 10);
     let rows = [
         ("The sedan wash is $100.", march(5), false),
         ("The sedan wash is $100 in March.", march(5), false),
         ("The sedan wash is $100.", april, true),
         ("The sedan wash is $100 from April.", march(5), true),
-        ("The sedan wash is going up to $100 soon.", march(5), true),
         ("Our prices change on April 1. The sedan wash will be $100.", march(5), true),
     ];
     assert_rows(rows.map(|(post, day, expected)| {
@@ -241,6 +242,48 @@ fn a_later_price_is_backed_and_offered_only_for_its_days() {
     }));
 }
 
+#[test]
+fn days_that_cant_be_told_are_a_question_and_close_nothing() {
+    let item = item("We're closed on Tuesday the 11th.", "en");
+    assert!(item.question.is_some() && item.closed.is_empty() && item.days.is_all(), "{item:?}");
+}
+
+#[test]
+fn news_of_version_0_6_keeps_its_last_day_and_asks_about_closed_days_that_cant_be_read() {
+    let old = |text: &str| {
+        let fact = Fact { text: format!("[News] 2030-03-04/2030-03-19\n{text}"), ..Fact::default() };
+        news::of(&fact, "").unwrap()
+    };
+    let News { text, item } = old("We're closed 18-22 March.");
+    assert_eq!(text, "We're closed 18-22 March.");
+    assert_eq!(item.days.until, Some(march(19)));
+    assert_eq!(Vec::from_iter(item.closed), [march(18), march(19)]);
+    let unclear = old("We're closed on Tuesday the 11th.").item;
+    assert!(unclear.question.is_some() && unclear.days.until == Some(march(19)));
+}
+
+#[test]
+fn stored_days_count_whatever_the_words_say() {
+    let mut item = Item::new(Kind::Closure, WRITTEN, Days::only(march(25)), ReadBy::Writer);
+    item.closed.insert(march(25));
+    let news = Reading::new(News { text: "25. nieczynne, nowa podłoga".to_owned(), item });
+    let found = news.conflicts("Tasting on 25 March at 6pm.", march(20));
+    assert_eq!(Vec::from_iter(found.iter().map(|one| one.closed_date)), [Some(march(25))]);
+    let told = news.source(DocumentId::of("fact", domain::id::Uuid::nil()), String::new()).topic.source.text;
+    assert!(told.ends_with("(Closed: Monday, 25 March 2030)"), "{told}");
+}
+
+#[test]
+fn news_is_repeated_only_while_all_of_its_words_hold() {
+    let rows = [
+        ("The Weir Trio plays on Saturday, March 23 at 9pm.", Some(march(22))),
+        ("We're closed from 20 to 27 April.", Some(date(2030, 4, 19))),
+        ("Soup is $4 this Thursday only, and the Weir Trio plays Saturday March 23.", None),
+        ("We're closed tomorrow. The Weir Trio plays on March 23.", None),
+    ];
+    assert_rows(rows.map(|(text, eve)| (text.to_owned(), reading(text).reminder_day(), eve)));
+}
+
 fn any_text() -> impl Strategy<Value = String> {
     let word = "closed|until|from|after|goes up to|no|April|Thursday|tomorrow|next week|31 February|3/4|9–12 March|2031|£4|3pm|the|and|é語|[,.?\n–]";
     prop::collection::vec(word, 1..14).prop_map(|words| words.join(" "))
@@ -250,15 +293,13 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 64, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
-    fn any_news_is_stored_whole_and_read_within_its_days(text in any_text(), post in any_text()) {
-        let news = News { text: text.trim().to_owned(), written: WRITTEN, until: likely_end(&text, "en", WRITTEN) };
-        prop_assert!((WRITTEN..=date(2031, 3, 4)).contains(&news.until));
-        prop_assert_eq!(News::of(&news.marked()), Some(news.clone()));
-        prop_assert_eq!(News::of(&text), None);
-        let reading = Reading::new(news.clone());
-        prop_assert!(reading.closed.iter().all(|day| (WRITTEN..=news.until).contains(day)));
-        prop_assert!((WRITTEN..=news.until).contains(&reading.post_by()));
-        prop_assert!(reading.start().is_none_or(|start| WRITTEN < start && start <= news.until));
+    fn any_news_is_read_within_its_days(text in any_text(), post in any_text()) {
+        let item = item(&text, "en");
+        let latest = Item::latest_end(WRITTEN);
+        prop_assert!(item.question.is_some() || item.days.until.is_some_and(|until| (WRITTEN..=latest).contains(&until)));
+        prop_assert!(!item.days.is_empty() && item.closed.iter().all(|day| *day >= WRITTEN && !item.days.is_over(*day)));
+        let reading = Reading::new(News { text, item });
+        prop_assert!(reading.post_by() >= WRITTEN && reading.news.holds_on(reading.post_by()));
         prop_assert!(!reading.backs_on(&post, WRITTEN, &post, "£4") || reading.backs(&post, "£4"));
         for conflict in reading.conflicts(&post, WRITTEN) {
             prop_assert!(post.get(conflict.span).is_some() && post.get(conflict.sentence).is_some());

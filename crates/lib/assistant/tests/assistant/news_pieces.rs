@@ -1,6 +1,6 @@
 //! A note that is about several periods.
 
-use assistant::news::{Reading, likely_end, pieces};
+use assistant::news::{Reading, pieces, read};
 use domain::document::news::News;
 use jiff::civil::{Date, date};
 
@@ -11,8 +11,8 @@ const OFFER: &str = "Spring offer: 2 nights for £190 in April, book by 9 March.
 const CLOSURE: &str = "The lodge is closed 18-22 March while the roofer works.";
 
 fn reading(text: &str) -> Reading {
-    let until = likely_end(text, "en", WRITTEN);
-    Reading::of_business(News { text: text.to_owned(), written: WRITTEN, until }, BUSINESS)
+    let item = read(text, Some("en"), BUSINESS, WRITTEN);
+    Reading::of_business(News { text: text.to_owned(), item }, BUSINESS)
 }
 
 #[test]
@@ -24,7 +24,7 @@ fn a_closure_or_a_line_with_days_of_its_own_is_a_piece() {
         (OFFER, " ", "We're closed on 18 March. Sorry!"),
         (OFFER, "\n\n", supper),
     ] {
-        assert_eq!(pieces(&format!("{first}{gap}{second}"), "en", BUSINESS, WRITTEN), [first, second]);
+        assert_eq!(pieces(&format!("{first}{gap}{second}"), Some("en"), BUSINESS, WRITTEN), [first, second]);
     }
 }
 
@@ -38,21 +38,15 @@ fn sentences_that_need_each_other_stay_together() {
         "Spring classes:\nGentle morning yoga on 12 March\nStrong evening pilates on 26 March",
         "",
     ] {
-        assert_eq!(pieces(text, "en", BUSINESS, WRITTEN), [text]);
+        assert_eq!(pieces(text, Some("en"), BUSINESS, WRITTEN), [text]);
     }
 }
 
 #[test]
-fn news_has_no_start_if_some_of_it_is_about_earlier_days() {
-    assert_eq!(reading(&format!("{OFFER} {CLOSURE}")).start(), None);
-    assert_eq!(reading(CLOSURE).start(), Some(date(2030, 3, 18)));
-}
-
-#[test]
 fn the_end_of_its_name_means_the_whole_business() {
-    assert_eq!(reading(CLOSURE).closed.len(), 5);
+    assert_eq!(reading(CLOSURE).news.item.closed.len(), 5);
     for part in ["The garden lodge is closed on Friday.", "The sauna is closed on Friday."] {
-        assert!(reading(part).closed.is_empty(), "{part}");
+        assert!(reading(part).news.item.closed.is_empty(), "{part}");
     }
 }
 

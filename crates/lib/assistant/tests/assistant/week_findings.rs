@@ -2,11 +2,8 @@
 
 use assistant::topics::has_word_lists;
 use assistant::week::findings::{self, Fix};
-use assistant::week::second_reading::{self, Reading};
 use assistant::week::{Checker, Plan};
 use domain::document::draft_checks::{Cause, Finding};
-use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 use serde_json::json;
 
 use super::week_checks::week;
@@ -74,51 +71,5 @@ fn a_fix_replaces_one_value_in_any_spelling() {
     assert_eq!(Fix::new("8am", "7am").unwrap().applied_to("8 loaves from 8am"), "8 loaves from 7am");
     for (wrong, right) in [("£4.20", "7am"), ("8", "6"), ("Monday", "Friday"), ("rye is £4.20", "£3.80")] {
         assert!(Fix::new(wrong, right).is_none(), "{wrong}");
-    }
-}
-
-fn readings() -> [Reading; 2] {
-    [Reading::new("Hungry? We deliver.\n\n#rye\n\nWe deliver.", "deliver"), Reading::new("Rye is £5.20.", RYE)]
-}
-
-fn ids(request: &str) -> Vec<&str> {
-    request.lines().filter_map(|line| line.strip_prefix("## Post ")).collect()
-}
-
-#[test]
-fn the_request_has_each_sentence_once_beside_the_sources_whole_sentence() {
-    let request = second_reading::request(&readings(), &week().sources);
-    assert!(request.contains("We don’t deliver.\nSentences:\n1. Hungry?\n2. We deliver.\n\n## Post"), "{request}");
-    assert_eq!(second_reading::read(&request, &readings()), [None, None], "the request is no answer");
-}
-
-#[test]
-fn an_answer_counts_only_for_the_drafts_that_it_covers_whole() {
-    let request = second_reading::request(&readings(), &[]);
-    let ids = ids(&request);
-    let wrong = Some(vec![Finding::Meaning { words: "We deliver.".into(), reason: "They don’t.".into() }]);
-    let answer = |sentences| {
-        let first = json!({ "id": ids[0], "wrong": [{ "sentences": sentences, "why": "They don’t." }] });
-        format!("Sure!\n```json\n{}\n```", json!({ "checked": [first, { "id": ids[1], "wrong": [] }] }))
-    };
-    let read = |answer: &str| second_reading::read(answer, &readings());
-    assert_eq!(read(&answer(json!([2]))), [wrong.clone(), Some(Vec::new())]);
-    assert_eq!(read(&answer(json!(2))), [wrong.clone(), Some(Vec::new())]);
-    assert_eq!(read(&answer(json!([1, 2])))[0].as_ref().unwrap().len(), 2);
-    assert_eq!(read(&answer(json!([9]))), [None, Some(Vec::new())]);
-    let whole = answer(json!([2]));
-    assert_eq!(read(whole.rsplit_once("\"wrong\"").unwrap().0), [wrong, None], "it is cut off");
-    assert_eq!(second_reading::read(&whole, &[Reading::new("Rye is £5.40.", RYE)]), [None], "it was edited");
-}
-
-proptest! {
-    #![proptest_config(ProptestConfig { cases: 128, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
-
-    #[test]
-    fn an_answer_is_read_among_any_words(before in "[a-zé🥖 {}\\[\\]:,\n]{0,40}", why in "[a-zé][a-zé ,'\"]{0,30}[a-zé]", after in "\\PC{0,40}") {
-        let request = second_reading::request(&readings(), &[]);
-        let entry = json!({ "id": ids(&request)[1], "wrong": [{ "sentences": [1], "why": why }] });
-        let read = second_reading::read(&format!("{before}\n{}{after}", json!({ "checked": [entry] })), &readings());
-        prop_assert!(read[0].is_none() && read[1].as_ref().is_some_and(|found| found.len() == 1), "{read:?}");
     }
 }

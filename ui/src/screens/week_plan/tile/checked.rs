@@ -1,5 +1,6 @@
 //! What was checked in a planned draft, where it is from and who wrote it.
 
+use contract::plan_warnings::LookedAt;
 use contract::program::OpenLink;
 use contract::week_plan::PlannedDraftView;
 use ui_state::screens::week_plan::calendar::title;
@@ -16,6 +17,7 @@ pub struct Props {
     pub draft: PlannedDraftView,
     /// The checks are done, and nothing holds it back.
     pub has_passed: bool,
+    pub last_look: Option<LookedAt>,
     /// Some checks can't be made in the persona's language.
     pub lacks_word_lists: bool,
     /// About the words that no source has.
@@ -89,6 +91,11 @@ pub fn Checked(props: &Props) -> Html {
         (false, Some(_)) => Some(t.checked_what()),
         (false, None) => (!draft.topic.needs_writing).then(|| t.word_for_word()),
     };
+    let last_look = match props.last_look {
+        None => texts.plan_warnings.no_last_look(),
+        Some(LookedAt::Words) => texts.plan_warnings.last_look_words(),
+        Some(LookedAt::WordsAndPictures) => texts.plan_warnings.last_look_all(),
+    };
     html! {
         <>
             <button ref={anchor.clone()} type="button" class="planned-checked" title={what} aria-haspopup="dialog" aria-expanded={is_open.to_string()}
@@ -100,6 +107,7 @@ pub fn Checked(props: &Props) -> Html {
                 <Popover {label} {anchor} side={Side::Below} onclose={show.reform(|()| false)}>
                     if let Some(what) = what { <p><b>{ what }</b></p> }
                     if is_partial { <p>{ texts.plan_warnings.language_unchecked() }</p> }
+                    if draft.model.is_some() && !draft.edited { <p class="planned-last-look">{ last_look }</p> }
                     { source(draft, texts, toaster) }
                     { props.unsourced.clone() }
                     if let Some(writer) = &draft.model { <p class="muted">{ t.written_by(writer) }</p> }
