@@ -185,10 +185,15 @@ pub fn Card(props: &Props) -> Html {
         notes.extend(policies.data.unwrap_or_default().iter().map(|warning| warning.message.clone()));
         notes.extend((draft.at <= clock.now).then(|| t.passed().to_owned()));
     }
+    let wrong_days = stored.as_ref().and_then(|stored| {
+        let day = stored.post.schedule.as_ref().map_or(draft.when.local, |schedule| schedule.local).date();
+        Some(stored.post.draft.days).filter(|days| !days.contains(day))
+    });
+    notes.extend(wrong_days.map(|days| texts.post_days.refusal(days)));
     let is_missed = !props.scheduled && !draft.missed_by_edit().is_empty();
     let is_starting_point = !props.scheduled && draft.is_starting_point();
     let is_doubted = !open.is_empty() || !draft.contradictions.is_empty() || draft.needs_review() || is_starting_point;
-    let has_passed = (checks.is_some() || props.scheduled) && !is_doubted;
+    let has_passed = (checks.is_some() || props.scheduled) && !is_doubted && wrong_days.is_none();
     let in_checked = html! {
         <>
             { unsourced_words(unsourced, texts) }
