@@ -4,7 +4,6 @@ use assistant::news::{self, Reading};
 use domain::days::Days;
 use domain::document::fact::Fact;
 use domain::document::news::{Item, Kind, News, ReadBy};
-use domain::id::DocumentId;
 use jiff::civil::{Date, date};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -269,7 +268,7 @@ fn stored_days_count_whatever_the_words_say() {
     let news = Reading::new(News { text: "25. nieczynne, nowa podłoga".to_owned(), item });
     let found = news.conflicts("Tasting on 25 March at 6pm.", march(20));
     assert_eq!(Vec::from_iter(found.iter().map(|one| one.closed_date)), [Some(march(25))]);
-    let told = news.source(DocumentId::of("fact", domain::id::Uuid::nil()), String::new()).topic.source.text;
+    let told = news.source("01234567-89ab-7def-8123-456789abcdef".parse().unwrap(), String::new()).topic.source.text;
     assert!(told.ends_with("(Closed: Monday, 25 March 2030)"), "{told}");
 }
 
