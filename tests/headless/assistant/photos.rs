@@ -303,3 +303,22 @@ fn the_same_photos_and_calendar_from_two_computers_exist_once() {
         assert_eq!(laptop.team()["attention"], json!([]));
     }
 }
+
+#[test]
+fn a_pale_sharp_photo_is_kept_and_a_blurred_one_has_a_way_back_after_its_group_is_described() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["x"]);
+    let shade = |x: u32, y: u32| if (x as f32 - 300.0).hypot(y as f32 - 220.0) < 130.0 { 226 } else { 244 };
+    let plate = DynamicImage::from(image::RgbImage::from_fn(640, 480, |x, y| image::Rgb([shade(x, y); 3])));
+    let taken = Some("2026:05:03 07:00:00");
+    let files = [("a.jpg", camera_jpeg(&plate, taken)), ("b.jpg", camera_jpeg(&motif(400, 300, 2).blur(3.0), taken))];
+    let (ids, _) = upload(&scene.laptop, &files);
+    let group = groups(&scene.laptop)[0].take();
+    assert_eq!(group["photos"], json!([ids[0]]));
+
+    scene.ask("describe_photos", json!({ "group": group["group"], "line": "Our new plates" }));
+    let described = || scene.ask("list_photo_groups", json!({ "described": true }));
+    assert_eq!(described()[0]["aside"], json!([[ids[1], "blurred"]]));
+    scene.ask("move_photo", json!({ "group": group["group"], "photo": ids[1], "to": "kept" }));
+    assert_eq!(described(), json!([]));
+}

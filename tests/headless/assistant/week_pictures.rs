@@ -109,12 +109,13 @@ fn the_owners_undescribed_photos_come_first_and_then_some_of_each_page() {
 }
 
 #[test]
-fn cards_show_chosen_and_borrowed_photos_and_a_repeat_changes_nothing() {
+fn cards_show_only_chosen_photos_and_a_repeat_changes_nothing() {
     let scene = Scene::bare();
     set_up(&scene.laptop, &["linkedin"]);
     let [loaf, room, flour, oven, dim] = [1, 2, 3, 4, 5].map(|seed| add_photo(&scene, seed));
     let brief = brief(&scene, next_week());
     let mut answer = answer(&brief);
+    // an earlier request asked for these
     answer["general"] = [&dim, &room, &flour].map(|photo| number(&brief, photo)).into_iter().collect();
     answer["poor"] = json!([number(&brief, &dim)]);
     answer["posts"][0]["photo"] = number(&brief, &loaf);
@@ -126,18 +127,18 @@ fn cards_show_chosen_and_borrowed_photos_and_a_repeat_changes_nothing() {
 
     let imported = paste(&scene, &answer);
     let note = "A photo that was chosen for “A treat” couldn’t be used. Check the post’s picture.";
-    let added = "“A treat” had no photo, so Sendoff added one of yours. Check that the photo and its alt text fit.";
-    assert_eq!(json!([imported["notes"], imported["doubtful"]]), json!([[added, note], []]));
+    assert_eq!(json!([imported["notes"], imported["doubtful"]]), json!([[note], []]));
     let week = drafts(&scene.laptop);
     let shown: Value = week.iter().map(|draft| photos(&scene, draft)).collect();
-    assert_eq!(shown, json!([[loaf], [room, oven], [flour]]));
+    assert_eq!(shown, json!([[loaf], [oven, oven], [null]]));
     assert_eq!(week[0]["image"]["alt"], "Made for slow days – A dark loaf");
     assert_eq!(designs(&scene, &week[0])[0]["stress"], "slow days");
     assert_eq!(variations(&scene), json!([[0], [1, 1], [2]]));
 
     let again = paste(&scene, &answer);
     assert_eq!(json!([again["added"], again["unchanged"], drafts(&scene.laptop)]), json!([[], 3, week]));
-    assert_eq!(offered(&self::brief(&scene, next_week() + 14.days())), [dim]);
+    let unused = offered(&self::brief(&scene, next_week() + 14.days()));
+    assert!(unused.len() == 3 && [room, flour, dim].iter().all(|photo| unused.contains(photo)), "{unused:?}");
     assert_eq!(offered(&self::brief(&scene, next_week() + 28.days())).len(), 5, "a photo returns after three weeks");
 }
 
@@ -157,6 +158,37 @@ fn the_writers_alt_text_comes_before_the_librarys_and_goes_with_its_photo() {
     assert_eq!(draft["image"]["alt"], "Made for slow days – A dark loaf");
     scene.ask("change_photo", json!({ "post": draft["post"], "photo": room }));
     assert_eq!(drafts(&scene.laptop)[0]["image"]["alt"], "Made for slow days");
+}
+
+#[test]
+fn a_mark_lasts_through_designs_and_looks_until_its_photo_changes() {
+    let scene = Scene::bare();
+    let persona = set_up(&scene.laptop, &["linkedin"]);
+    let [loaf, room] = [1, 2].map(|seed| add_photo(&scene, seed));
+    let brief = brief(&scene, next_week());
+    let mut answer = answer(&brief);
+    answer["posts"][0]["photo"] = number(&brief, &loaf);
+    answer["posts"][0]["subject"] = json!("60, 10, 95, 50");
+    assert_eq!(paste(&scene, &answer)["left_over"], Value::Null);
+    let post = drafts(&scene.laptop)[0]["post"].take();
+    let mark = || card(&scene, &drafts(&scene.laptop)[0])["text"]["slides"][0]["subject"].take();
+
+    scene.ask("next_design", json!({ "post": post }));
+    scene.ask("change_slide", json!({ "post": post, "design": { "variation": 5 } }));
+    scene.ask("save_look", json!({ "persona": persona, "look": "poster" }));
+    scene.ask("redraw_cards", json!({ "persona": persona }));
+    assert_eq!(mark(), json!({ "photo": loaf, "left": 60, "top": 10, "right": 95, "bottom": 50 }));
+    scene.ask("change_photo", json!({ "post": post, "photo": room }));
+    assert_eq!(mark(), Value::Null);
+}
+
+#[test]
+fn an_emoji_that_stands_for_a_word_stays_on_the_card() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["instagram"]);
+    scene.ask("save_news", json!({ "text": "Bring your 🐕 and get a biscuit." }));
+    let alt = drafts(&scene.laptop)[0]["image"]["alt"].to_string();
+    assert!(alt.contains("your 🐕 and"), "{alt}");
 }
 
 #[test]
@@ -243,4 +275,47 @@ fn a_writers_name_for_the_business_waits_for_one_answer() {
     assert_eq!(json!([name(), waiting(&scene)]), json!(["Nora’s Oven", null]));
     scene.ask("undo", json!({ "undo": accepted["undo"] }));
     assert_eq!(name(), "Bakery");
+}
+
+#[test]
+fn a_writers_name_replaces_a_guess_before_the_cards_are_drawn() {
+    let scene = Scene::bare();
+    let persona = set_up(&scene.laptop, &["linkedin"]);
+    let sentence = "Nora’s Oven has baked the bread for every household by the harbour since the great storm";
+    let text = format!("{sentence}. See noras-oven.com. We were once called The Crumb.");
+    scene.ask("save_fact", json!({ "persona": persona, "title": "History", "text": text }));
+    let description = "Whitby is our family’s bakery.";
+    let proposal =
+        json!({ "persona": persona, "name": "Whitby", "guessed_name": "Whitby", "description": description });
+    scene.ask("accept_persona", json!({ "proposal": proposal }));
+    let answer = answer(&brief(&scene, next_week()));
+    let import = |scene: &Scene, name: &str| paste(scene, &json!({ "business": name, "posts": answer["posts"] }));
+    let name = |scene: &Scene| scene.ask("list_personas", json!({}))[0]["persona"]["text"]["name"].take();
+    let undo = |scene: &Scene, imported: &Value| {
+        for undo in list(&imported["undo"]) {
+            scene.ask("undo", json!({ "undo": undo }));
+        }
+    };
+    let of_persona = json!({ "persona": persona });
+
+    for hostile in [sentence, "noras-oven.com", "Nora’s\u{7} Oven", "Pixel Studio"] {
+        let imported = import(&scene, hostile);
+        assert_eq!(json!([name(&scene), imported["suggested_name"]]), json!(["Whitby", null]), "{hostile}");
+        undo(&scene, &imported);
+    }
+    let imported = import(&scene, "Nora’s Oven");
+    assert_eq!(imported["notes"][0], "Your business is now called “Nora’s Oven”. Sendoff had guessed “Whitby”.");
+    assert_eq!(scene.ask("list_cards_to_redraw", of_persona.clone())["posts"], json!([]));
+    let facts = scene.ask("list_facts", of_persona.clone()).to_string();
+    assert!(facts.contains("Nora’s Oven is our family’s bakery.") && !facts.contains("About Whitby"), "{facts}");
+    undo(&scene, &imported);
+    assert_eq!(name(&scene), "Whitby");
+
+    import(&scene, "Nora’s Oven");
+    let scene = scene.restarted();
+    assert_eq!(scene.ask("get_replaced_name", of_persona.clone()), "Whitby");
+    scene.ask("answer_suggested_name", json!({ "persona": persona, "accept": false }));
+    assert_eq!(json!([name(&scene), scene.ask("get_replaced_name", of_persona)]), json!(["Whitby", null]));
+    let suggested = import(&scene, "The Crumb")["suggested_name"].take();
+    assert_eq!(json!([name(&scene), suggested]), json!(["Whitby", "The Crumb"]), "the user has chosen the guess");
 }

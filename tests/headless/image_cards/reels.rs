@@ -518,3 +518,22 @@ fn a_reel_stays_editable_when_its_post_moves_to_an_organisation() {
     assert_eq!(ada.ask("get_reel", json!({ "media": [video] }))["script"]["scenes"][2]["media"], photos[2]);
     assert_eq!(library(&ada), ["0.jpg", "20.jpg", "40.jpg", "Rye.mp4"]);
 }
+
+#[test]
+fn a_reel_keeps_its_slides_marks_and_goes_back_to_cards_in_the_current_look() {
+    let (_folder, _, _, app) = ada::start();
+    let [x] = accounts(&app, ["x"]);
+    let persona = add_persona(&app, "Harbour", &json!([x]));
+    let photos = photos::<3>(&app);
+    let post = write(&app, &persona, &["Rye is back."], &[x]);
+    let mut slides = Vec::from_iter(photos.iter().map(|photo| slide("middle", "Rye", "", photo)));
+    let mark = json!({ "photo": photos[1], "left": 10, "top": 10, "right": 50, "bottom": 60 });
+    slides[1]["subject"] = mark.clone();
+    ask(&app, "render_card", json!({ "slides": slides, "post": post }));
+    ask(&app, "make_reel", json!({ "post": post }));
+    assert_eq!(reel(&app, &post)["made"]["script"]["subjects"], json!([mark]));
+
+    ask(&app, "save_look", json!({ "persona": persona, "look": "poster" }));
+    ask(&app, "remove_reel", json!({ "post": post }));
+    assert_eq!(ask(&app, "list_cards_to_redraw", json!({ "persona": persona }))["posts"], json!([]));
+}

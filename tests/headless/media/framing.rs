@@ -85,3 +85,17 @@ fn without_a_crop_or_with_a_wrong_one_it_answers_as_fit_image_does() {
         assert_eq!(refusal("fit_photo"), refusal("fit_image"));
     }
 }
+
+#[test]
+fn a_marked_subject_moves_the_crop_and_a_nonsense_mark_is_ignored() {
+    let (_folder, _, _, laptop) = ada::start();
+    let picture = testkit::picture::camera_jpeg(&testkit::picture::scene(600, 1_000, 1), None);
+    let photo = ada::import(&laptop, "shelf.jpg", &picture).unwrap()["id"].take();
+    let fit = |top: u8, bottom: u8| {
+        let subject = json!({ "photo": photo, "left": 20, "top": top, "right": 80, "bottom": bottom });
+        let request = json!({ "media": photo, "fit": middle(), "subject": subject });
+        laptop.call("fit_photo", request).unwrap()["media"]["made_from"]["fit"].take()
+    };
+    assert_eq!([fit(0, 20)["crop"]["top"].take(), fit(80, 100)["crop"]["top"].take()], [0, 250_000]);
+    assert_eq!(fit(90, 10), made(&laptop, "fit_photo", &photo, middle())["made_from"]["fit"]);
+}

@@ -4,6 +4,7 @@ use contract::personas::{GetHeadlineFont, SaveHeadlineFont};
 use contract::program::Saved;
 use contract::{ApiError, BadFile, Code};
 use domain::document::Body as _;
+use domain::document::audience::Audience;
 use domain::document::headline_font::HeadlineFont;
 use domain::id::{MediaId, PersonaId};
 use domain::media::Media;
@@ -41,6 +42,9 @@ pub(crate) async fn of(call: &Call) -> Result<Branding, ApiError> {
     if let Some(persona) = &call.chosen {
         branding.name.clone_from(&persona.text.name);
         branding.headline_font = headline_font(engine, persona.id).await?;
+        let audiences = engine.documents::<Audience>().await?.into_iter().map(|audience| audience.text);
+        let own = audiences.filter(|audience| audience.personas.contains(&persona.id));
+        branding.language = own.map(|audience| audience.language).find(|tag| !tag.is_empty()).unwrap_or_default();
     }
     if let Some(logo) = branding.logo {
         file(engine, logo).await?;

@@ -58,7 +58,8 @@ impl Painter {
         let logo = wanted.map(|logo| picture(&folder, logo, quality)).transpose()?.flatten();
         let is_logo_missing = wanted.is_some() && logo.is_none();
         let name = if style.hide_name { String::new() } else { branding.name };
-        let brand = cards::Brand { name, logo, colors: branding.colors, font: cards::Font::Family(branding.font) };
+        let font = cards::Font::Family(branding.font);
+        let brand = cards::Brand { name, logo, colors: branding.colors, font, language: branding.language };
         let headline_font = Some(branding.headline_font).filter(|family| !family.is_empty()).map(cards::Font::Family);
         Ok(Self { folder, quality, brand, headline_font, look: drawn_look(look), is_logo_missing })
     }
@@ -102,6 +103,12 @@ impl Painter {
         let brand = &self.brand;
         let headline_font = self.headline_font.as_ref();
         let design = &design(&page.design, page.slide.focus);
+        let marked = |photo: &drawn::Photo| drawn::Photo {
+            picture: photo.picture.clone().marked(page.slide.subject_box()),
+            full_size: photo.full_size,
+        };
+        let photo = photo.map(marked);
+        let photo = photo.as_ref();
         let card = drawn::Card { look: self.look, design, template, fields, photo, brand, headline_font, size, slide };
         let drawn::Drawn { mut rendered, photo, has_logo, next } =
             drawn::draw(&card).map_err(|error| internal(&error))?;

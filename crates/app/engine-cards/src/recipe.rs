@@ -28,7 +28,7 @@ pub struct Recipe {
 
 /// Covers what a card in this style shows of the brand.
 pub(crate) fn brand_hash(branding: &Branding, style: Style) -> ContentHash {
-    let Branding { name, logo, colors, font, headline_font } = branding;
+    let Branding { name, logo, colors, font, headline_font, .. } = branding;
     let name = if style.hide_name { "" } else { name };
     let logo = logo.filter(|_| !style.hide_logo).map(|logo| logo.to_string()).unwrap_or_default();
     let parts = [name.as_bytes(), logo.as_bytes(), font.as_bytes(), headline_font.as_bytes(), colors.as_flattened()];

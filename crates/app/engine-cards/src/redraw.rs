@@ -8,7 +8,7 @@ use domain::document::client_decisions::ClientState;
 use domain::document::reel::Reel;
 use domain::id::{MediaId, PersonaId, PostId};
 use domain::image_cards::Style;
-use domain::post::{Post, PostStatus};
+use domain::post::{Draft, Post, PostStatus};
 use engine_core::dispatch::{Call, handler};
 use engine_core::errors::storage;
 use engine_delivery::clients::Clients;
@@ -32,15 +32,35 @@ impl Outdated {
     }
 }
 
-async fn outdated(call: &Call, post: &Post) -> Result<Outdated, ApiError> {
+async fn outdated(call: &Call, draft: &Draft) -> Result<Outdated, ApiError> {
     let branding = brand::of(call).await?;
     let look = looks::of(call).await?;
-    let mut cards = Shown::in_draft(&call.engine, &post.draft).await?;
+    let mut cards = Shown::in_draft(&call.engine, draft).await?;
     cards.retain(|card| card.recipe.card.persona == call.persona() && !card.recipe.is_current(&branding, look));
     let brand = Some(brand_hash(&branding, Style::default()));
-    let mut reels = reel::all_shown_by(&call.engine, &post.draft).await?;
+    let mut reels = reel::all_shown_by(&call.engine, draft).await?;
     reels.retain(|reel| reel.persona == call.persona() && (reel.look, reel.brand) != (look, brand));
     Ok(Outdated { cards, reels })
+}
+
+async fn redraw_in(call: &Call, swap: &mut Swap, cards: &[Shown]) -> Result<(), ApiError> {
+    let look = looks::of(call).await?;
+    for old in cards {
+        let mut recipe = old.undrawn();
+        recipe.design.look = look;
+        swap.card(call, old, recipe).await?;
+    }
+    Ok(())
+}
+
+/// Draws the outdated cards that the swap's draft shows again. One whose photo is missing stays as it is.
+#[boxed::boxed]
+pub(crate) async fn outdated_cards(call: &Call, swap: &mut Swap) -> Result<(), ApiError> {
+    let cards = outdated(call, &swap.to.draft).await?.cards;
+    if let Err(error) = redraw_in(call, swap, &cards).await {
+        tracing::warn!(code = ?error.code, "a post's card could not be redrawn");
+    }
+    Ok(())
 }
 
 /// The unpublished posts that show one of the persona's cards or Reels.
@@ -93,7 +113,7 @@ async fn list_cards_to_redraw(call: &Call, command: ListCardsToRedraw) -> Result
     let call = &call.for_persona(Some(command.persona)).await?;
     let mut list = CardsToRedraw::default();
     for post in posts_with_cards(call, command.persona).await? {
-        if outdated(call, &post).await?.is_empty() {
+        if outdated(call, &post.draft).await?.is_empty() {
             continue;
         }
         let standing = standing(call, &post).await?;
@@ -112,7 +132,7 @@ async fn list_cards_to_redraw(call: &Call, command: ListCardsToRedraw) -> Result
 async fn redraw(call: &Call, id: PostId, done: &mut CardsRedrawn) -> Result<(), ApiError> {
     let to = Destination::of(call, Some(id), &[]).await?;
     let Some(post) = &to.post else { return Ok(()) };
-    let outdated = outdated(call, post).await?;
+    let outdated = outdated(call, &post.draft).await?;
     if outdated.is_empty() {
         return Ok(());
     }
@@ -124,11 +144,7 @@ async fn redraw(call: &Call, id: PostId, done: &mut CardsRedrawn) -> Result<(), 
     let look = looks::of(call).await?;
     let wish = reel::pending(&call.engine, post).await?;
     let mut swap = Swap::new(to);
-    for old in &outdated.cards {
-        let mut recipe = old.undrawn();
-        recipe.design.look = look;
-        swap.card(call, old, recipe).await?;
-    }
+    redraw_in(call, &mut swap, &outdated.cards).await?;
     // a Reel that is about to be replaced isn't worth a render
     let reels = if wish.is_some() { Vec::new() } else { outdated.reels };
     for old in &reels {

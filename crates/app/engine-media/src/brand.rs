@@ -15,6 +15,8 @@ pub struct Branding {
     pub font: String,
     /// Empty for `font`.
     pub headline_font: String,
+    /// That of its audience, as a BCP 47 tag. May be empty.
+    pub language: String,
 }
 
 /// A persona's logo, colours and font. The workspace's brand is used only without a persona: in an agency it isn't the client's.

@@ -20,6 +20,8 @@ struct Case {
     font: String,
     logo: Option<String>,
     photo: Option<String>,
+    /// The left, top, right and bottom of the photo's subject, from 0 to 1.
+    subject: Option<[f32; 4]>,
     template: String,
     fields: Fields,
     slide: Option<Slide>,
@@ -40,8 +42,10 @@ fn main() -> Result<(), Box<dyn Error>> {
     fs::create_dir_all(folder)?;
     for (index, case) in cases.into_iter().enumerate() {
         let logo = case.logo.as_ref().map(picture).transpose()?;
-        let photo = case.photo.as_ref().map(picture).transpose()?.map(|picture| Photo { picture, full_size: None });
-        let brand = &Brand { name: case.name, logo, colors: case.colors, font: Font::Family(case.font) };
+        let photo = case.photo.as_ref().map(picture).transpose()?;
+        let photo = photo.map(|picture| Photo { picture: picture.marked(case.subject), full_size: None });
+        let brand =
+            &Brand { name: case.name, logo, colors: case.colors, font: Font::Family(case.font), ..Brand::default() };
         let layout = case.backdrop.then_some(Layout::Backdrop);
         let design = &Design { layout, stress: case.stress, icon: case.icon, variation: case.variation, framing: None };
         let template = cards::template(&case.template).ok_or("there is no such template")?;

@@ -50,6 +50,8 @@ pub struct Brand {
     /// The main colour, then the accents. May be empty.
     pub colors: Vec<Rgb>,
     pub font: Font,
+    /// Of its cards, as a BCP 47 tag. May be empty.
+    pub language: String,
 }
 
 #[derive(Debug, Clone, Default)]

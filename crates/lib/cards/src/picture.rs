@@ -21,7 +21,11 @@ const SEAM: u8 = 3;
 
 /// A decoded image. Clones share its pixels.
 #[derive(Clone)]
-pub struct Picture(Arc<Pixels>);
+pub struct Picture {
+    pixels: Arc<Pixels>,
+    /// In place of what was found in the pixels.
+    marked: Option<Arc<Subject>>,
+}
 
 struct Pixels {
     /// RGB or RGBA, with eight bits each.
@@ -32,7 +36,7 @@ struct Pixels {
 
 impl std::fmt::Debug for Picture {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Picture({} x {})", self.0.image.width(), self.0.image.height())
+        write!(f, "Picture({} x {})", self.pixels.image.width(), self.pixels.image.height())
     }
 }
 
@@ -56,30 +60,47 @@ impl Picture {
     }
 
     pub(crate) fn new(image: DynamicImage) -> Self {
-        Self(Arc::new(Pixels { image, logo: OnceLock::new(), subject: OnceLock::new() }))
+        Self { pixels: Arc::new(Pixels { image, logo: OnceLock::new(), subject: OnceLock::new() }), marked: None }
+    }
+
+    /// With its subject's left, top, right and bottom from 0 to 1, if they are known. Automatic crops keep that box whole and
+    /// uncovered. Blocks.
+    #[must_use]
+    pub fn marked(self, mark: Option<[f32; 4]>) -> Self {
+        let marked = mark.map(|mark| Arc::new(self.found().0.marked(mark.into())));
+        Self { marked, ..self }
     }
 
     /// Its width by its height.
     pub(crate) fn ratio(&self) -> f32 {
-        self.0.image.width() as f32 / self.0.image.height() as f32
+        self.pixels.image.width() as f32 / self.pixels.image.height() as f32
     }
 
     pub(crate) fn image(&self) -> &DynamicImage {
-        &self.0.image
+        &self.pixels.image
     }
 
     pub(crate) fn size(&self) -> Size {
-        Size { width: self.0.image.width(), height: self.0.image.height() }
+        Size { width: self.pixels.image.width(), height: self.pixels.image.height() }
     }
 
     /// `None` if nothing of it is visible.
     pub(crate) fn as_logo(&self) -> Option<&Logo> {
-        self.0.logo.get_or_init(|| Logo::new(self)).as_ref()
+        self.pixels.logo.get_or_init(|| Logo::new(self)).as_ref()
     }
 
-    /// What it shows, and the plain colour around that if there is one. Transparency counts as white.
-    pub(crate) fn subject(&self) -> &(Subject, Option<Rgb>) {
-        self.0.subject.get_or_init(|| {
+    pub(crate) fn subject(&self) -> &Subject {
+        self.marked.as_deref().unwrap_or_else(|| &self.found().0)
+    }
+
+    /// The plain colour around its subject, if there is one.
+    pub(crate) fn ground(&self) -> Option<Rgb> {
+        self.found().1
+    }
+
+    /// Transparency counts as white.
+    fn found(&self) -> &(Subject, Option<Rgb>) {
+        self.pixels.subject.get_or_init(|| {
             let Size { width, height } = self.size();
             let small = self.within(width.min(subject::SIDE), height.min(subject::SIDE)).into_rgba8();
             let on_white = |x, y| {
@@ -98,8 +119,8 @@ impl Picture {
             let start = ((from * length as f32).round() as u32).min(length - 1);
             (start, ((to * length as f32).round() as u32).clamp(start + 1, length) - start)
         };
-        let (x, across) = span(left, right, self.0.image.width());
-        let (y, down) = span(top, bottom, self.0.image.height());
+        let (x, across) = span(left, right, self.pixels.image.width());
+        let (y, down) = span(top, bottom, self.pixels.image.height());
         Some(resizer::resized(self.crop(x, y, across, down)?, width, height))
     }
 
@@ -108,7 +129,7 @@ impl Picture {
         if width == 0 || height == 0 {
             return None;
         }
-        let image = &self.0.image;
+        let image = &self.pixels.image;
         let scale = (image.width() as f32 / width as f32).min(image.height() as f32 / height as f32);
         let span = |wanted: u32, whole: u32, focus: f32| {
             let length = ((wanted as f32 * scale).round() as u32).clamp(1, whole);
@@ -121,7 +142,7 @@ impl Picture {
 
     /// Scaled to fit this size, with nothing cut off.
     pub(crate) fn within(&self, width: u32, height: u32) -> DynamicImage {
-        let image = &self.0.image;
+        let image = &self.pixels.image;
         let scale = (width as f32 / image.width() as f32).min(height as f32 / image.height() as f32);
         let scaled = |side: u32, most: u32| ((side as f32 * scale).round() as u32).min(most).max(1);
         resizer::resized(image.clone(), scaled(image.width(), width), scaled(image.height(), height))
@@ -129,7 +150,7 @@ impl Picture {
 
     /// Copies whole rows, which is several times as fast as `image`'s own crop.
     pub(crate) fn crop(&self, x: u32, y: u32, width: u32, height: u32) -> Option<DynamicImage> {
-        let image = &self.0.image;
+        let image = &self.pixels.image;
         let bytes = |pixels: u32| pixels as usize * usize::from(image.color().channel_count());
         let mut cropped = Vec::with_capacity(bytes(width) * height as usize);
         for row in image.as_bytes().chunks_exact(bytes(image.width())).skip(y as usize).take(height as usize) {

@@ -1,4 +1,4 @@
-//! Finds numbers that are written in groups, such as phone numbers. Each stays on one line and runs from left to right.
+//! Finds numbers that are written in groups, such as phone numbers and prices. Each stays on one line and runs from left to right.
 
 use std::ops::Range;
 
@@ -14,7 +14,7 @@ pub fn grouped(text: &str) -> Vec<Range<usize>> {
             // a bracket around the whole number isn't part of it
             if first != '(' || number.contains(')') {
                 end = start + number.len();
-                found.extend(is_one_number(number).then_some(start..end));
+                found.extend((is_one_number(number) || has_thousands(number)).then_some(start..end));
             }
         }
     }
@@ -43,6 +43,12 @@ fn leading_number(text: &str) -> &str {
         }
     }
     text.split_at(end).0
+}
+
+/// As in "12 990".
+fn has_thousands(number: &str) -> bool {
+    let is_thousand = |group: &str| group.chars().take_while(|c| c.is_numeric()).count() == 3;
+    number.split(is_space).skip(1).any(is_thousand)
 }
 
 /// Rather than a range or a list of years.

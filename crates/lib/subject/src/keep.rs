@@ -28,17 +28,6 @@ const THING_MARGIN: f32 = 0.02;
 const FOOT_INTEREST: f32 = 0.18;
 const FOOT_HEIGHT: f32 = 0.16;
 
-/// The shares of the interest that a close crop may lose. Little goes at the top, where a head that wasn't found would be.
-const CLOSE_SPARED_ABOVE: f32 = 0.06;
-const CLOSE_SPARED_BELOW: f32 = 0.2;
-
-/// Only its height shrinks, because people at the sides are easily missed.
-pub(crate) fn close(keep: Region, interest: &Interest, faces: &[Face]) -> Region {
-    let middle =
-        Region { top: interest.down(CLOSE_SPARED_ABOVE), bottom: interest.down(1.0 - CLOSE_SPARED_BELOW), ..keep };
-    heads(faces).fold(middle, Region::joined).clamped()
-}
-
 /// Only people have a foot to spare, and they keep their heads. A thing that loses its base looks cut off.
 pub(crate) fn without_foot(keep: Region, interest: &Interest, faces: &[Face]) -> Region {
     let chins = faces.iter().filter(|face| face.score > KEPT_ALONE).map(|face| face.head().bottom);

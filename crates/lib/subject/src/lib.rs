@@ -23,6 +23,10 @@ const CELLS: usize = 64;
 const GRAPHIC_LETTERING: f32 = 0.05;
 /// Lettering that covers less is a watermark or a distant sign, and may go.
 const CAPTION_LETTERING: f32 = 0.02;
+/// Without a face or a plain ground, a box that takes more of the photo says little about where its subject is.
+const THING_AREA_MAX: f32 = 0.7;
+/// A mark is read from a small copy, so it gets this margin.
+const MARK_MARGIN: f32 = 0.03;
 /// How far a window may fall short of what must be kept, for rounding's sake.
 const ROUNDING: f32 = 0.002;
 
@@ -33,11 +37,22 @@ pub struct Subject {
     ratio: f32,
     keep: Region,
     core: Region,
-    close: Region,
     heads_and_lettering: Vec<Region>,
     interest: Interest,
     has_people: bool,
     is_cut_out: bool,
+    certainty: Certainty,
+}
+
+/// How well it is known where the subject is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Certainty {
+    /// Somebody who saw the photo said so.
+    Marked,
+    /// There is a face, a plain ground, or one thing that stands out.
+    Found,
+    /// All of the photo is kept.
+    Unsure,
 }
 
 impl Subject {
@@ -49,11 +64,11 @@ impl Subject {
                 ratio,
                 keep: Region::WHOLE,
                 core: Region::WHOLE,
-                close: Region::WHOLE,
                 heads_and_lettering: Vec::new(),
                 interest: Interest::even(),
                 has_people: false,
                 is_cut_out: false,
+                certainty: Certainty::Unsure,
             };
         };
         let cell = photo.width().max(photo.height()).div_ceil(CELLS);
@@ -75,12 +90,25 @@ impl Subject {
             keep::in_scene(&interest, &faces)
         };
         let is_cut_out = is_graphic || (is_on_plain_ground && !has_people);
+        let is_sure = is_cut_out || has_people || keep.area() <= THING_AREA_MAX;
+        let (keep, certainty) = if is_sure { (keep, Certainty::Found) } else { (Region::WHOLE, Certainty::Unsure) };
         let has_words = cues.lettering.mean() > CAPTION_LETTERING;
         let core =
             if is_cut_out || has_words || !has_people { keep } else { keep::without_foot(keep, &interest, &faces) };
-        let close = if is_cut_out || has_words { keep } else { keep::close(keep, &interest, &faces) };
         let heads_and_lettering = keep::heads(&faces).chain(words.into_iter().filter(|_| has_words)).collect();
-        Self { ratio, keep, core, close, heads_and_lettering, interest, has_people, is_cut_out }
+        Self { ratio, keep, core, heads_and_lettering, interest, has_people, is_cut_out, certainty }
+    }
+
+    /// With the mark in place of what was found. A cut-out stays whole too.
+    #[must_use]
+    pub fn marked(&self, mark: Region) -> Self {
+        let mark = mark.grown(MARK_MARGIN);
+        let keep = if self.is_cut_out { mark.joined(self.keep) } else { mark };
+        Self { keep, core: keep, heads_and_lettering: vec![keep], certainty: Certainty::Marked, ..self.clone() }
+    }
+
+    pub fn certainty(&self) -> Certainty {
+        self.certainty
     }
 
     /// What must stay in view and uncovered: all heads with their hair, and the main thing. The whole photo when unsure.
@@ -91,11 +119,6 @@ impl Subject {
     /// As [`keep`](Self::keep) without people's legs. A panel of words may lie there.
     pub fn core(&self) -> Region {
         self.core
-    }
-
-    /// What a close crop must hold. In a busy scene, [`keep`](Self::keep) is nearly the whole photo.
-    pub fn close(&self) -> Region {
-        self.close
     }
 
     /// The parts of [`keep`](Self::keep) that nothing may cut or cover even a little.
@@ -110,7 +133,10 @@ impl Subject {
 
     /// The share, from 0 to 1, of the photo's interest that lies in the region.
     pub fn share_in(&self, region: Region) -> f32 {
-        self.interest.share_in(region)
+        match self.certainty {
+            Certainty::Marked => self.keep.share_in(region),
+            Certainty::Found | Certainty::Unsure => self.interest.share_in(region),
+        }
     }
 
     /// Whether it is a product on a plain ground or a graphic with lettering, which is best shown whole.

@@ -7,6 +7,12 @@ pub struct Region {
     pub bottom: f32,
 }
 
+impl From<[f32; 4]> for Region {
+    fn from([left, top, right, bottom]: [f32; 4]) -> Self {
+        Self { left, top, right, bottom }
+    }
+}
+
 impl Region {
     pub(crate) const WHOLE: Self = Self { left: 0.0, top: 0.0, right: 1.0, bottom: 1.0 };
 
@@ -16,6 +22,21 @@ impl Region {
 
     pub(crate) fn height(self) -> f32 {
         self.bottom - self.top
+    }
+
+    pub(crate) fn area(self) -> f32 {
+        self.width().max(0.0) * self.height().max(0.0)
+    }
+
+    /// The share of it that lies in the other.
+    pub(crate) fn share_in(self, other: Self) -> f32 {
+        let both = Self {
+            left: self.left.max(other.left),
+            top: self.top.max(other.top),
+            right: self.right.min(other.right),
+            bottom: self.bottom.min(other.bottom),
+        };
+        both.area() / self.area().max(f32::EPSILON)
     }
 
     pub(crate) fn middle_x(self) -> f32 {

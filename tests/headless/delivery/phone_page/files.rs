@@ -68,3 +68,13 @@ fn no_title_leaves_the_folder_or_replaces_another_posts_file() {
     }
     assert_eq!(std::collections::BTreeSet::from_iter(&names).len(), names.len());
 }
+
+#[test]
+fn ten_slides_sort_in_their_order_as_plain_text() {
+    let (laptop, _) = bakery();
+    let account = text(&ada::add_manual(&laptop, "instagram", "harbour"));
+    schedule(&laptop, &account, "Loaves", &[1, 2, 3, 4, 5, 6, 7, 8, 9, 10], HOUR_S);
+    let mut names = on_disk(&ask(&laptop, "save_week", json!({})));
+    names.retain(|name| name.ends_with(".jpg"));
+    assert_eq!(names, Vec::from_iter((1..=10).map(|slide| format!("2027-03-01 Mon Loaves {slide:02}.jpg"))));
+}

@@ -19,6 +19,7 @@ use engine_media::videos::sound_file;
 use super::wishes::{self, Wish};
 use super::{job, last, made, place, renders, script};
 use crate::planned::Reason;
+use crate::redraw;
 use crate::render::Destination;
 use crate::swap::Swap;
 
@@ -127,6 +128,8 @@ async fn remove_reel(call: &Call, command: RemoveReel) -> Result<PictureChanged,
     let mut swap = Swap::new(to);
     place::take_out(&mut swap.to.draft, &swap.to.accounts, &reel);
     swap.retire_if_unused(reel.video);
+    // the look or the brand may have changed while the post showed its Reel
+    redraw::outdated_cards(&call.for_persona(reel.persona).await?, &mut swap).await?;
     Ok(PictureChanged { card: None, undo: swap.save(call, Reason::Choice).await?.undo })
 }
 

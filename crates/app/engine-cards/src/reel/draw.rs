@@ -37,13 +37,16 @@ const SIZE: Size = Size::new(frames::SIZE.width, frames::SIZE.height);
 const NAME_MAX: usize = 60;
 
 enum Source {
-    Photo(MediaId),
+    /// With the box of its subject.
+    Photo(MediaId, Option<[f32; 4]>),
     /// If the scene has more than `frames`, the last picture stays.
-    Clip {
-        media: Box<Media>,
-        start_ms: u32,
-        frames: u32,
-    },
+    Clip { media: Box<Media>, start_ms: u32, frames: u32 },
+}
+
+impl Source {
+    fn photo(script: &ReelScript, id: MediaId) -> Self {
+        Self::Photo(id, script.subject_of(id).and_then(|subject| subject.within(id)))
+    }
 }
 
 /// A scene with its length.
@@ -135,7 +138,7 @@ async fn timed(call: &Call, renderer: &Renderer, script: &ReelScript, files: &[M
             (Source::Clip { media, start_ms: scene.start_ms, frames }, frames.max(reading))
         } else {
             brand::file(&call.engine, file.id).await?;
-            (Source::Photo(file.id), reading)
+            (Source::photo(script, file.id), reading)
         };
         scenes.push(Timed {
             place: scenes.len(),
@@ -168,7 +171,7 @@ fn closing(script: &ReelScript, name: &str, files: &[Media]) -> Option<Timed> {
     let card = Some(&script.closing).filter(|card| card.has_words())?;
     let fields = closing_fields(card, name);
     let last_photo = files.iter().rfind(|file| brand::is_image(file)).map(|photo| photo.id);
-    let source = card.photo.or(last_photo).map(Source::Photo);
+    let source = card.photo.or(last_photo).map(|photo| Source::photo(script, photo));
     let frames = frames::frame_count(Role::Closing, &fields);
     Some(Timed { place: script.scenes.len(), role: Role::Closing, fields, stress: String::new(), source, frames })
 }
@@ -211,7 +214,7 @@ impl Drawing {
     fn scene(&self, timed: &Timed) -> Result<frames::Scene, ApiError> {
         let footage = match &timed.source {
             None => Footage::None,
-            Some(Source::Photo(id)) => Footage::Photo(self.photo(*id)?),
+            Some(Source::Photo(id, subject)) => Footage::Photo(self.photo(*id)?.marked(*subject)),
             Some(Source::Clip { media, start_ms, frames }) => {
                 let still = self.renderer.still(media, start_ms.saturating_add(ms_of(frames / 2)))?;
                 Footage::Clip(cards::Picture::decode(&still).map_err(|error| internal(&error))?)

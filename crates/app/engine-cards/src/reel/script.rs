@@ -195,7 +195,8 @@ pub fn script_of(slides: &[Slide], spare: &[MediaId]) -> ReelView {
     let photo = closing.and_then(|slide| slide.photo).filter(is_unused);
     let closing = closing.map(|slide| closing_card(slide, &mut left_out)).unwrap_or_default();
     let closing = ClosingCard { photo, ..closing };
-    let script = ReelScript { scenes, closing, ..ReelScript::default() };
+    let subjects = slides.iter().filter_map(|slide| slide.subject).collect();
+    let script = ReelScript { scenes, closing, subjects, ..ReelScript::default() };
     ReelView { script, made: None, left_out, unused: unused.len() }
 }
 

@@ -19,14 +19,16 @@ const SAME_SHAPE: u32 = 50;
 
 #[handler]
 async fn fit_photo(call: &Call, command: FitPhoto) -> Result<ImageFitted, ApiError> {
-    let FitPhoto { media, fit } = command;
+    let FitPhoto { media, fit, subject: mark } = command;
     let photo = known(call, media).await?;
     let is_still = photo.frames <= 1 && !photo.kind.is_video() && !photo.kind.is_attachment();
     let size = fit.crop.map_or(photo.size(), |crop| crop.rect(photo.size()).size);
     if !is_still || !fit.is_valid() || same_shape(size, photo.size()) {
         return call.run(FitImage { media, fit }).await;
     }
-    match subject_of(call, &photo).await?.window(size.width as f32 / size.height as f32) {
+    let found = subject_of(call, &photo).await?;
+    let marked = mark.and_then(|mark| mark.within(media)).map(|mark| found.marked(mark.into()));
+    match marked.unwrap_or(found).window(size.width as f32 / size.height as f32) {
         Some(window) => {
             let crop = Crop::of(largest_at(window, size, photo.size()), photo.size());
             call.run(FitImage { media, fit: Fit { crop: Some(crop), ..fit } }).await

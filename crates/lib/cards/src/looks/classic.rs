@@ -51,7 +51,8 @@ impl Style for Classic {
     }
 
     fn palette(&self, brand: &Brand) -> Palette {
-        let Seeds { main, second } = Seeds::of(brand, [28, 27, 26], [30, 70, 55]).darker_first();
+        let seeds = Seeds::for_grounds(brand, [28, 27, 26], [30, 70, 55]);
+        let Seeds { main, second } = seeds;
         let gold = Oklch { lightness: 0.76, chroma: 0.1, hue: 85.0 };
         let metal = [Some(main), second].into_iter().flatten().find(|color| color.is_sunny()).unwrap_or(gold);
         let chroma = if main.is_sunny() { 0.015 } else { main.chroma };
@@ -65,8 +66,9 @@ impl Style for Classic {
             let art = [metal, mix(ground, metal, 0.3), metal];
             Tone { ground, soft: ground, ink: parchment, stress: bright, patch: bright, on_patch: night, art }.legible()
         };
-        let stress =
-            if main.is_sunny() || main.is_grey() { metal } else { oklch(0.45, main.chroma.min(0.16), main.hue) };
+        let accent = seeds.accent();
+        let is_metal = accent.is_sunny() || accent.is_grey();
+        let stress = if is_metal { metal } else { oklch(0.45, accent.chroma.min(0.16), accent.hue) };
         let metal = legible(metal, parchment, 2.4);
         let art = [metal, mix(parchment, metal, 0.4), metal];
         let paper =

@@ -49,7 +49,7 @@ impl Style for Clean {
     }
 
     fn palette(&self, brand: &Brand) -> Palette {
-        let Seeds { main, second } = Seeds::of(brand, [37, 40, 44], [15, 139, 141]);
+        let Seeds { main, second } = Seeds::for_grounds(brand, [37, 40, 44], [15, 139, 141]);
         let chroma = if main.is_sunny() { 0.012 } else { main.chroma };
         let deep = oklch(
             if main.is_sunny() { 0.27 } else { main.lightness.clamp(0.3, 0.5) },
@@ -59,7 +59,7 @@ impl Style for Clean {
         let deep = legible(deep, WHITE, 6.0);
         let ink = oklch(0.25, chroma.min(0.05), main.hue);
         let tint = oklch(0.95, main.chroma.min(0.024), main.hue);
-        let bright = match second.filter(|second| second.hue_distance(main) > 30.0) {
+        let bright = match second.filter(|second| main.is_grey() || second.hue_distance(main) > 30.0) {
             _ if main.is_sunny() => oklch(main.lightness.max(0.78), main.chroma, main.hue),
             Some(second) => oklch(0.86, second.chroma.min(0.13), second.hue),
             None if main.is_red() || main.is_grey() => oklch(0.9, 0.12, 92.0),

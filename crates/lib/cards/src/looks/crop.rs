@@ -1,7 +1,7 @@
 //! Places a photo in a frame, so that its subject stays in view.
 
 use shaping::Area;
-use subject::{Region, Subject};
+use subject::{Certainty, Region, Subject};
 
 use super::api::{Framing, Photo};
 use super::shapes::{around, between, centre};
@@ -11,12 +11,12 @@ use crate::{Picture, Rgb};
 const INTEREST_MIN: f32 = 0.66;
 /// Where the subject runs off the photo anyway, it may lose this much more of it.
 const EDGE_SLACK: f32 = 0.075;
+/// What a photo that is shown whole may lose at each edge, so that it can run to the card's edges or move in a Reel.
+const TRIM: f32 = 0.035;
 /// A photo that is less than this much wider than high usually shows one person or one thing.
 pub const TALL_RATIO: f32 = 1.15;
 /// A thing's base has little detail, and often lies below what was found of it.
 const BASE_MARGIN: f32 = 0.08;
-/// The share of a photo's height that a close crop still shows.
-const CLOSE_HEIGHT_MIN: f32 = 0.5;
 /// A little zoom can move the subject clear of a panel.
 const ZOOMS: [f32; 3] = [1.0, 1.08, 1.16];
 /// A frame is for photos whose subject is in doubt, so it crops little.
@@ -40,19 +40,23 @@ impl<'a> Source<'a> {
     pub fn new(photo: &'a Photo) -> Self {
         let picture = &photo.picture;
         let size = photo.size();
-        let (subject, ground) = picture.subject();
+        let subject = picture.subject();
         let mut keep = subject.keep();
-        let ground = ground.filter(|_| subject.is_cut_out());
-        if !subject.is_cut_out() {
-            let slack = if subject.has_people() { EDGE_SLACK / 2.0 } else { EDGE_SLACK };
-            keep.left = if keep.left < 0.01 { slack.min(keep.right) } else { keep.left };
-            keep.right = if keep.right > 0.99 { (1.0 - slack).max(keep.left) } else { keep.right };
-            keep.bottom = if keep.bottom > 0.99 { (1.0 - EDGE_SLACK).max(keep.top) } else { keep.bottom };
-            if !subject.has_people() && picture.ratio() < TALL_RATIO {
-                keep.bottom = (subject.keep().bottom + BASE_MARGIN).min(1.0);
+        let ground = picture.ground().filter(|_| subject.is_cut_out());
+        match subject.certainty() {
+            Certainty::Marked => {}
+            Certainty::Unsure => keep = [TRIM, TRIM, 1.0 - TRIM, 1.0 - TRIM].into(),
+            Certainty::Found if subject.is_cut_out() && ground.is_some() => {}
+            Certainty::Found if subject.is_cut_out() => keep = [0.0, 0.0, 1.0, 1.0].into(),
+            Certainty::Found => {
+                let slack = if subject.has_people() { EDGE_SLACK / 2.0 } else { EDGE_SLACK };
+                keep.left = if keep.left < 0.01 { slack.min(keep.right) } else { keep.left };
+                keep.right = if keep.right > 0.99 { (1.0 - slack).max(keep.left) } else { keep.right };
+                keep.bottom = if keep.bottom > 0.99 { (1.0 - EDGE_SLACK).max(keep.top) } else { keep.bottom };
+                if !subject.has_people() && picture.ratio() < TALL_RATIO {
+                    keep.bottom = (subject.keep().bottom + BASE_MARGIN).min(1.0);
+                }
             }
-        } else if ground.is_none() {
-            keep = Region { left: 0.0, top: 0.0, right: 1.0, bottom: 1.0 };
         }
         let width = size.width as f32;
         Self { picture, subject, width, height: width / picture.ratio(), keep, ground }
@@ -64,16 +68,8 @@ impl<'a> Source<'a> {
         Self { keep: Region { bottom, ..self.keep }, ..self }
     }
 
-    /// The same photo, cropped closer above and below. Heads, lettering and cut-outs stay whole.
-    pub fn closer(self) -> Self {
-        if self.is_cut_out() {
-            return self;
-        }
-        let Region { top, bottom, .. } = self.subject.close();
-        // a wide photo has little below its subject
-        let is_wide = self.width >= TALL_RATIO * self.height;
-        let bottom = if is_wide { 1.0 } else { bottom.max(top + CLOSE_HEIGHT_MIN) };
-        Self { keep: Region { top, bottom: bottom.min(self.keep.bottom), ..self.keep }, ..self }
+    pub fn certainty(&self) -> Certainty {
+        self.subject.certainty()
     }
 
     pub fn has_people(&self) -> bool {
@@ -120,8 +116,7 @@ impl<'a> Source<'a> {
         let scored = |image: Area| {
             let (x, y) = centre(self.subject_in(image));
             let off_centre = (x - clear_x).abs() / width + (y - clear_y).abs() / height;
-            let [left, top, right, bottom] = part(image, clear);
-            let interest = self.subject.share_in(Region { left, top, right, bottom });
+            let interest = self.subject.share_in(part(image, clear).into());
             (interest >= INTEREST_MIN).then_some((interest - 0.5 * off_centre, image))
         };
         let images = across.flat_map(|x| down.clone().map(move |y| Area::new(x, y, width, height)));

@@ -48,8 +48,7 @@ impl Style for Editorial {
     }
 
     fn palette(&self, brand: &Brand) -> Palette {
-        let seeds = Seeds::of(brand, [200, 190, 175], [170, 78, 42]);
-        let main = seeds.main;
+        let Seeds { main, .. } = Seeds::of(brand, [200, 190, 175], [170, 78, 42]);
         let black = oklch(0.2, 0.012, main.hue);
         let paper = oklch(0.965, 0.012, 85.0);
         let is_light = main.lightness > 0.66 || main.is_sunny();
@@ -61,8 +60,7 @@ impl Style for Editorial {
         let sand = oklch(0.86, 0.075, 78.0);
         let glow = oklch(main.lightness.clamp(0.78, 0.88), main.chroma.min(0.11), main.hue);
         let glow = if main.is_red() { sand } else { glow };
-        let deep = seeds.darker_first().main;
-        let deep = oklch(deep.lightness.clamp(0.42, 0.6), deep.chroma.min(0.17), deep.hue);
+        let deep = oklch(main.lightness.clamp(0.42, 0.6), main.chroma.min(0.17), main.hue);
         let tone = |ground, ink, stress, patch, on_patch, block| {
             Tone { ground, soft: ground, ink, stress, patch, on_patch, art: [block, ink, ink] }.legible()
         };

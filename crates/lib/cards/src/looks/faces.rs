@@ -7,11 +7,14 @@ use shaping::{BOLD, FontId, Fonts, Output, Paragraph, REGULAR, Run, Setting};
 use unicode_segmentation::UnicodeSegmentation as _;
 
 use super::api::Card;
+use super::capitals::{capitals, has_dotted_i};
 use super::stress::is_small;
 use crate::proportions::Proportions;
 use crate::text::{SANS, SERIF, SERIF_FAMILY};
 use crate::{Finding, Font};
 
+/// Makes an emoji of the digit before it.
+const KEYCAP: char = '\u{20E3}';
 /// The reach of a glyph that has no outline, such as an emoji.
 const PICTURE_INK: Ink = Ink { above: 0.98, below: 0.28 };
 
@@ -92,6 +95,7 @@ pub struct Typesetter {
     chosen: BTreeMap<Role, Chosen>,
     pub text_scale: f32,
     pub is_right_to_left: bool,
+    has_dotted_i: bool,
     /// Fitting sets each text many times, and shapes it once.
     shaped: BTreeMap<(Role, String), Rc<Paragraph>>,
 }
@@ -113,10 +117,11 @@ fn load(font: &Font, words: &str, findings: &mut Vec<Finding>) -> Option<(Fonts,
 }
 
 /// The face, or else the first of `spares` that has these letters. Single letters from another font would spoil a word.
-fn choose(fonts: &mut Fonts, face: Face, spares: &[&'static [u8]], words: &str) -> Option<Chosen> {
-    let letters = if face.is_capitals { capitals(words) } else { words.to_owned() };
+fn choose(fonts: &mut Fonts, face: Face, spares: &[&'static [u8]], words: &str, capitals: &str) -> Option<Chosen> {
+    let letters = if face.is_capitals { capitals } else { words };
     // emoji, and the scripts that no bundled font has, come from the system
-    let letters: String = letters.graphemes(true).filter(|letter| fonts.has_letters(REGULAR, letter)).collect();
+    let letters = letters.graphemes(true).filter(|letter| !letter.contains(KEYCAP));
+    let letters: String = letters.filter(|letter| fonts.has_letters(REGULAR, letter)).collect();
     for data in std::iter::once(&face.data).chain(spares) {
         let font = fonts.bundle(data, face.weight)?;
         if fonts.has_letters(font, &letters) {
@@ -132,6 +137,8 @@ impl Typesetter {
     pub fn new(card: &Card<'_>, faces: &Faces, words: &str, findings: &mut Vec<Finding>) -> Option<Self> {
         let is_right_to_left = crate::content::is_mostly_right_to_left(words);
         let words = &format!("{words} {}", card.brand.name);
+        let has_dotted_i = has_dotted_i(&card.brand.language, words);
+        let capitals = &capitals(words, has_dotted_i);
         let mut chosen = BTreeMap::new();
 
         let wanted = card.headline_font.unwrap_or(&card.brand.font);
@@ -146,8 +153,14 @@ impl Typesetter {
         {
             let font = match (is_own, is_bundled_serif) {
                 (true, _) => Chosen::plain(BOLD),
-                (_, true) => choose(&mut headline_fonts, Face::new(SERIF, 700, 0.0), &[SPARE_SERIF], words)?,
-                _ => choose(&mut headline_fonts, face, &[if faces.has_serif_headlines { spare } else { SANS }], words)?,
+                (_, true) => choose(&mut headline_fonts, Face::new(SERIF, 700, 0.0), &[SPARE_SERIF], words, capitals)?,
+                _ => choose(
+                    &mut headline_fonts,
+                    face,
+                    &[if faces.has_serif_headlines { spare } else { SANS }],
+                    words,
+                    capitals,
+                )?,
             };
             chosen.insert(role, font);
         }
@@ -165,10 +178,18 @@ impl Typesetter {
                 is_capitals: face.is_capitals,
                 ..Chosen::plain(if role == Role::Body { REGULAR } else { BOLD })
             };
-            chosen.insert(role, if is_own { own } else { choose(&mut text_fonts, face, spares, words)? });
+            chosen.insert(role, if is_own { own } else { choose(&mut text_fonts, face, spares, words, capitals)? });
         }
         let text_scale = if is_own { Proportions::of(&mut text_fonts, REGULAR).scale } else { faces.text_scale };
-        Some(Self { headline_fonts, text_fonts, chosen, text_scale, is_right_to_left, shaped: BTreeMap::new() })
+        Some(Self {
+            headline_fonts,
+            text_fonts,
+            chosen,
+            text_scale,
+            is_right_to_left,
+            has_dotted_i,
+            shaped: BTreeMap::new(),
+        })
     }
 
     pub fn fonts(&mut self, role: Role) -> &mut Fonts {
@@ -186,7 +207,7 @@ impl Typesetter {
             false => shaping::is_right_to_left(text),
         };
         let text = with_pairs_joined(&with_apostrophes(text));
-        let text = if is_capitals { capitals(&text) } else { text };
+        let text = if is_capitals { capitals(&text, self.has_dotted_i) } else { text };
         let paragraph = Rc::new(Paragraph::new(self.fonts(role), &text, Setting { font, tracking, is_right_to_left }));
         self.shaped.insert(key, Rc::clone(&paragraph));
         paragraph
@@ -251,12 +272,4 @@ fn with_apostrophes(text: &str) -> String {
         _ => letter,
     };
     text.chars().zip(before).zip(after).map(printed).collect()
-}
-
-/// Turkish keeps the dot of its i, and Greek drops its accents.
-pub fn capitals(text: &str) -> String {
-    let is_turkish = text.contains(['ı', 'ğ', 'İ', 'Ğ']);
-    let text = if is_turkish { text.replace('i', "İ") } else { text.to_owned() };
-    let unaccented = |capital| "ΆΈΉΊΌΎΏ".chars().zip("ΑΕΗΙΟΥΩ".chars()).find(|(accented, _)| *accented == capital);
-    text.to_uppercase().chars().map(|capital| unaccented(capital).map_or(capital, |(_, plain)| plain)).collect()
 }

@@ -7,6 +7,7 @@ mod alone;
 mod api;
 mod backdrop;
 mod block;
+mod capitals;
 mod classic;
 mod clean;
 mod column;

@@ -6,6 +6,8 @@ use crate::{Brand, CONTRAST_MIN, Rgb};
 
 /// WCAG 2's ratio for large text.
 const LARGE_CONTRAST_MIN: f32 = 3.0;
+/// A lighter grey is a page's background rather than a brand's colour.
+const BLACK_LIGHTNESS_MAX: f32 = 0.45;
 /// Leaves room for rounding.
 const SPARE: f32 = 0.1;
 
@@ -25,12 +27,19 @@ impl Seeds {
         Self { main: own.next().or_else(of_logo).unwrap_or(substitute), second: own.next() }
     }
 
-    /// With the darker colour as the main one.
-    pub fn darker_first(self) -> Self {
-        match self.second {
-            Some(second) if second.lightness < self.main.lightness => Self { main: second, second: Some(self.main) },
-            _ => self,
+    /// For a look whose grounds have the main colour. If the brand's is black or dark grey, its next one is only an accent.
+    pub fn for_grounds(brand: &Brand, neutral: Rgb, fallback: Rgb) -> Self {
+        let mut colors = brand.colors.iter().map(|color| Oklch::of(*color));
+        let is_black = colors.next().is_some_and(|main| main.is_grey() && main.lightness < BLACK_LIGHTNESS_MAX);
+        match colors.find(|color| !color.is_grey()) {
+            Some(accent) if is_black => Self { main: Oklch::of(neutral), second: Some(accent) },
+            _ => Self::of(brand, neutral, fallback),
         }
+    }
+
+    /// The main colour, unless that is grey.
+    pub fn accent(self) -> Oklch {
+        self.second.filter(|_| self.main.is_grey()).unwrap_or(self.main)
     }
 }
 

@@ -1,6 +1,7 @@
 //! Divides a card between its photo and its words. The layout follows the photo.
 
 use shaping::Area;
+use subject::Certainty;
 
 use super::api::{Design, Framing, Layout};
 use super::crop::{Source, TALL_RATIO, part};
@@ -125,10 +126,7 @@ pub fn choose<'a>(sheet: &mut Sheet<'_>, source: Source<'a>, design: &Design) ->
         full = full.or_else(|| planner.full());
         split = split.or_else(|| planner.split());
     }
-    planner.source = source.closer();
-    let close_full = full.or_else(|| planner.full());
-    let close_split = split.or_else(|| planner.split());
-    let suitable: Vec<Plan<'a>> = [close_full, close_split, Some(inset)].into_iter().flatten().collect();
+    let suitable: Vec<Plan<'a>> = [full, split, Some(inset)].into_iter().flatten().collect();
     let find = |layout| suitable.iter().copied().find(|plan| plan.layout == layout);
     // not every card of a week has its words on the photo
     let wants_full = source.is_upright() != planner.sheet.is_wide() || design.variation.is_multiple_of(3);
@@ -136,10 +134,10 @@ pub fn choose<'a>(sheet: &mut Sheet<'_>, source: Source<'a>, design: &Design) ->
     let usual = match (full, split) {
         (Some(full), Some(_)) if wants_full != is_change => full,
         (Some(_), Some(split)) => split,
-        _ if is_change => inset,
+        // a frame makes a photo small, which is worth it only where its subject is a guess
+        _ if is_change && source.certainty() != Certainty::Marked => inset,
         (Some(only), None) | (None, Some(only)) => only,
-        (None, None) if design.variation.is_multiple_of(2) => close_full.or(close_split).unwrap_or(inset),
-        (None, None) => close_split.or(close_full).unwrap_or(inset),
+        (None, None) => inset,
     };
     let asked = match design.layout {
         Some(Layout::Backdrop) => planner.backdrop(design.variation),

@@ -51,9 +51,12 @@ impl Style for Soft {
     }
 
     fn palette(&self, brand: &Brand) -> Palette {
-        let Seeds { main, second } = Seeds::of(brand, [74, 69, 65], [94, 128, 104]).darker_first();
+        let seeds = Seeds::for_grounds(brand, [74, 69, 65], [94, 128, 104]);
+        let main = seeds.main;
         let apricot = Oklch { lightness: 0.8, chroma: 0.09, hue: 62.0 };
-        let warm = second.filter(|second| second.hue_distance(main) > 40.0).unwrap_or(apricot);
+        let second = seeds.second.filter(|second| main.is_grey() || second.hue_distance(main) > 40.0);
+        // its tints are grounds too, and a warm main colour needs no other
+        let warm = if main.is_sunny() { main } else { second.unwrap_or(apricot) };
         let chroma = main.chroma.min(0.09);
         let deep =
             oklch(0.36, if main.is_sunny() { 0.04 } else { chroma }, if main.is_sunny() { 55.0 } else { main.hue });
@@ -62,10 +65,11 @@ impl Style for Soft {
         let cream = oklch(0.97, 0.016, 82.0);
         let honey = oklch(0.82, warm.chroma.min(0.11), warm.hue);
         let sand = oklch(0.915, 0.042, warm.hue);
-        let accent = if main.is_grey() || main.is_sunny() {
+        let accent = seeds.accent();
+        let accent = if accent.is_grey() || accent.is_sunny() {
             oklch(0.58, 0.12, 45.0)
         } else {
-            oklch(0.55, main.chroma.clamp(0.07, 0.15), main.hue)
+            oklch(0.55, accent.chroma.clamp(0.07, 0.15), accent.hue)
         };
         let light = |ground, soft| {
             Tone { ground, soft, ink: deep, stress: accent, patch: deep, on_patch: cream, art: [honey, own, deep] }

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use shaping::Paragraph;
 
-use super::faces::capitals;
+use super::capitals::caseless;
 
 /// A word of at most this many letters is likely to be an article or a preposition, in any language with spaces.
 const SMALL_WORD: usize = 3;
@@ -78,7 +78,7 @@ pub fn stressed(paragraph: &Paragraph, text: &str, wanted: &str) -> Range<usize>
 
 /// The last run of words that holds the wanted letters.
 fn named(words: &[&str], wanted: &str) -> Option<Range<usize>> {
-    let bare = |text: &str| capitals(text).replace('İ', "I").replace(|letter: char| !letter.is_alphanumeric(), "");
+    let bare = |text: &str| caseless(text).replace(|letter: char| !letter.is_alphanumeric(), "");
     let wanted = Some(bare(wanted)).filter(|wanted| !wanted.is_empty())?;
     let words: Vec<String> = words.iter().map(|word| bare(word)).collect();
     let runs =

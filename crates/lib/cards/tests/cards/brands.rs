@@ -80,3 +80,24 @@ fn a_slide_shows_its_number_apart_from_its_headline() {
     assert_eq!(lines(&card, "headline"), ["Weigh"]);
     assert_eq!(draft.words()[0], "3. Weigh");
 }
+
+#[test]
+fn a_second_colour_never_outweighs_the_main_one() {
+    const PLUM: [u8; 3] = [170, 40, 120];
+    let is_plum = |[red, green, blue]: [u8; 3]| red > green.saturating_add(15) && blue > green.saturating_add(8);
+    for look in Look::ALL {
+        let is_bright = matches!(look, Look::Poster | Look::Editorial);
+        // these two looks have black anyway, and need a colour beside it
+        for main in [[225, 190, 70], [130, 200, 170]].into_iter().chain((!is_bright).then_some([15; 3])) {
+            let mut draft = Draft::new(look, "Resoled while you wait");
+            draft.brand.colors = vec![main, PLUM];
+            let mut plum = 0;
+            for variation in 0..4 {
+                draft.design.variation = variation;
+                plum += draft.render().rgb.as_chunks().0.iter().filter(|pixel| is_plum(**pixel)).count();
+            }
+            let share = plum as f32 / (4 * draft.size.width * draft.size.height) as f32;
+            assert!(share < 0.15, "{look:?} {main:?}: {share}");
+        }
+    }
+}

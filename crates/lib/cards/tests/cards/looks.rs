@@ -232,7 +232,7 @@ fn the_next_design_steps_through_the_layouts_and_always_differs() {
 }
 
 /// Detail from edge to edge, as in a workshop or a car's interior.
-fn busy(width: u32, height: u32) -> Photo {
+pub fn busy(width: u32, height: u32) -> Photo {
     let mut random = fastrand::Rng::with_seed(7);
     let shades: Vec<u8> = (0..1_000).map(|_| random.u8(20..235)).collect();
     let image = RgbImage::from_fn(width / 4, height / 4, |x, y| {
@@ -245,8 +245,13 @@ fn busy(width: u32, height: u32) -> Photo {
 #[test]
 fn a_week_of_similar_photos_varies_and_another_design_moves_the_photo() {
     let mut looks = Look::ALL.into_iter().cycle();
-    let photos =
-        [busy(1_000, 1_332), busy(1_600, 900), portrait(1_500, 2_000, (0.5, 0.3)), portrait(320, 400, (0.5, 0.3))];
+    let marked = |photo: Photo| Photo { picture: photo.picture.marked(Some([0.3, 0.2, 0.7, 0.5])), ..photo };
+    let photos = [
+        marked(busy(1_000, 1_332)),
+        marked(busy(1_600, 900)),
+        portrait(1_500, 2_000, (0.5, 0.3)),
+        portrait(320, 400, (0.5, 0.3)),
+    ];
     for photo in photos {
         let is_large = photo.size().width > 320;
         let mut draft = Draft { photo: Some(photo), ..Draft::new(looks.next().unwrap(), "The towel makes the finish") };

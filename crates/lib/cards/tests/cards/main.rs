@@ -10,7 +10,9 @@ mod reading;
 mod reel;
 mod speed;
 mod splitting;
+mod subjects;
 mod subtitles;
+mod whole_words;
 
 use cards::looks::{Card, Design, Drawn, Look, Photo};
 use cards::{Brand, DrawnText, Fields, Font, Picture, Rendered, Rgb, Size, Slide};

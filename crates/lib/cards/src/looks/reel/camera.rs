@@ -1,7 +1,7 @@
 //! Finds a slow move towards a photo's subject that keeps it in view throughout.
 
 use shaping::Area;
-use subject::Region;
+use subject::{Certainty, Region};
 
 use super::calm::Texture;
 use super::{Role, zones};
@@ -29,7 +29,7 @@ const ZOOMS: [f32; 3] = [1.0, 1.08, 1.16];
 const POSITIONS: u8 = 8;
 /// The subject's box is generous, so this share of its width and of its height in view will do.
 const IN_VIEW_MIN: f32 = 0.72;
-/// A subject that takes this much of the photo's width is a view, such as a room, and a good part of it will do.
+/// A subject that takes this much of the photo's width is a view, such as a room. Of a clip, a good part of it will do.
 const VIEW_WIDTH: f32 = 0.8;
 const VIEW_IN_VIEW_MIN: f32 = 0.5;
 /// The share of its height that a thing may lose at the top, where a head that wasn't found would be.
@@ -37,6 +37,8 @@ const TOP_LOSS_MAX: f32 = 0.03;
 const VIEW_TOP_LOSS_MAX: f32 = 0.1;
 /// The share of a head with its hair, of lettering or of a cut-out that counts as all of it.
 const WHOLE: f32 = 0.95;
+/// Allows for rounding only.
+const ALL: f32 = 0.995;
 /// The shares of a photo's interest that must be in view and uncovered, and that a plate may cover.
 const INTEREST_MIN: f32 = 0.5;
 const COVERED_MAX: f32 = 0.26;
@@ -158,7 +160,14 @@ impl<'a> Operator<'a, '_> {
 
     /// Whether a crop that wasn't checked might cut something that matters.
     pub fn needs_whole(&self) -> bool {
-        self.source.is_cut_out() || !self.source.picture.subject().0.heads_and_lettering().is_empty()
+        let has_details = !self.source.picture.subject().heads_and_lettering().is_empty();
+        self.source.is_cut_out() || has_details || self.keeps_all_of_subject()
+    }
+
+    /// A marked box stays whole, and so does a view, whose subject is in doubt. A clip is expected to fill the screen.
+    fn keeps_all_of_subject(&self) -> bool {
+        let keep = self.source.picture.subject().keep();
+        !self.is_clip && (self.source.certainty() == Certainty::Marked || keep.right - keep.left >= VIEW_WIDTH)
     }
 
     fn pushed(&self, image: Area, frame: Area, push: f32) -> Area {
@@ -183,9 +192,13 @@ impl<'a> Operator<'a, '_> {
             let (across, down) = shares_within(area, within);
             across * down
         };
+        let whole = if self.source.certainty() == Certainty::Marked { ALL } else { WHOLE };
         let is_untouched =
-            |area| share(area, clear) >= WHOLE && plate.is_none_or(|plate| share(area, plate) <= 1.0 - WHOLE);
-        let (found, _) = self.source.picture.subject();
+            |area| share(area, clear) >= whole && plate.is_none_or(|plate| share(area, plate) <= 1.0 - whole);
+        let found = self.source.picture.subject();
+        if self.keeps_all_of_subject() && share(self.source.subject_in(image), clear) < WHOLE {
+            return false;
+        }
         let mut details = found.heads_and_lettering().iter().map(|region| placed(*region, image));
         details.all(|area| is_untouched(area) && area.bottom() <= zones::CAPTION)
             && (!self.source.is_cut_out() || is_untouched(self.source.subject_in(image)))
@@ -195,11 +208,7 @@ impl<'a> Operator<'a, '_> {
     fn merit(&self, image: Area, stage: Stage) -> Option<f32> {
         let Stage { clear, plate } = stage;
         let source = self.source;
-        let (found, _) = source.picture.subject();
-        let interest_in = |area| {
-            let [left, top, right, bottom] = part(image, area);
-            found.share_in(Region { left, top, right, bottom })
-        };
+        let interest_in = |area| source.picture.subject().share_in(part(image, area).into());
         let subject = source.subject_in(image);
         let is_view = !source.is_cut_out() && subject.width >= VIEW_WIDTH * image.width;
         let (across, down) = shares_within(subject, clear);

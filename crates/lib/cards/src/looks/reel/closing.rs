@@ -4,7 +4,8 @@ use shaping::Area;
 
 use crate::content::clean;
 use crate::looks::block::{Block, Lines, Measure, Pen, Text};
-use crate::looks::faces::{Role, capitals};
+use crate::looks::capitals::caseless;
+use crate::looks::faces::Role;
 use crate::looks::shapes::{around, centre};
 use crate::looks::sheet::Sheet;
 use crate::looks::signature::{WORDMARK_RATIO, legible_logo};
@@ -79,7 +80,7 @@ impl Signature {
         });
         let name = clean(&sheet.brand.name);
         let is_wordmark = logo.as_ref().is_some_and(|(picture, _)| picture.ratio() >= WORDMARK_RATIO);
-        let is_said = name.is_empty() || is_wordmark || capitals(words).contains(&capitals(&name));
+        let is_said = name.is_empty() || is_wordmark || caseless(words).contains(&caseless(&name));
         let size = if logo.is_some() { NAME_SIZE } else { LONE_NAME_SIZE };
         let detail = detail.map(|detail| {
             let height = set_detail(sheet, &detail).block.height;

@@ -1,0 +1,100 @@
+//! A marked subject stays whole, and so does a photo whose subject is in doubt.
+
+use cards::looks::reel::{FPS, Footage, Reel, Role, Scene};
+use cards::looks::{Framing, Layout, Look, Photo};
+use cards::{Picture, Size};
+use image::{ImageFormat, RgbImage};
+
+use crate::looks::busy;
+use crate::{Draft, file, small};
+
+fn marked(photo: &Photo, mark: [f32; 4]) -> Option<Photo> {
+    Some(Photo { picture: photo.picture.clone().marked(Some(mark)), ..photo.clone() })
+}
+
+fn any_box(random: &mut fastrand::Rng) -> [f32; 4] {
+    let [width, height] = [(); 2].map(|()| 0.1 + 0.9 * random.f32().powi(2));
+    let left = random.f32() * (1.0 - width);
+    let top = random.f32() * (1.0 - height);
+    [left, top, left + width, top + height]
+}
+
+fn holds([left, top, right, bottom]: [f32; 4], inner: [f32; 4], slack: f32) -> bool {
+    left <= inner[0] + slack && top <= inner[1] + slack && right >= inner[2] - slack && bottom >= inner[3] - slack
+}
+
+#[test]
+fn a_marked_box_is_whole_and_uncovered_in_every_look_size_and_design() {
+    let mut random = fastrand::Rng::with_seed(18);
+    let photos = [busy(1_500, 2_000), busy(2_000, 1_332), busy(1_600, 1_600)];
+    for look in Look::ALL {
+        for size in Size::ALL {
+            let mark = any_box(&mut random);
+            let photo = marked(&photos[random.usize(..photos.len())], mark);
+            let mut draft = Draft { photo, size: small(size), ..Draft::new(look, "Our new oak stairs") };
+            for _ in 0..3 {
+                let drawn = draft.draw();
+                let place = drawn.photo.unwrap();
+                assert!(holds(place.clear, mark, 0.002), "{look:?} {size:?} {mark:?}: {place:?}");
+                draft.design = drawn.next;
+            }
+        }
+    }
+}
+
+#[test]
+fn a_busy_photo_is_shown_whole_unless_it_is_marked_and_a_framing_wins() {
+    for look in Look::ALL {
+        for photo in [busy(1_500, 2_000), busy(2_000, 1_332)] {
+            let mut draft = Draft { photo: Some(photo.clone()), ..Draft::new(look, "Our new oak stairs") };
+            let whole = draft.draw().photo.unwrap();
+            assert!(holds(whole.clear, [0.0, 0.0, 1.0, 1.0], 0.04), "{look:?}: {whole:?}");
+
+            draft.photo = marked(&photo, [0.6, 0.1, 0.9, 0.4]);
+            assert_eq!(draft.draw().photo.unwrap().layout, Layout::Full, "{look:?}");
+            draft.design.framing = Some(Framing { zoom: 3.0, centre: (0.0, 1.0) });
+            let [_, top, right, _] = draft.draw().photo.unwrap().shown;
+            assert!(top > 0.5 && right < 0.5, "{look:?}");
+        }
+    }
+}
+
+/// Stripes without any red, and a red box.
+fn with_red_box(width: u32, height: u32, [left, top, right, bottom]: [f32; 4]) -> Picture {
+    let image = RgbImage::from_fn(width, height, |x, y| {
+        let is_inside =
+            (left..right).contains(&(x as f32 / width as f32)) && (top..bottom).contains(&(y as f32 / height as f32));
+        image::Rgb(if is_inside { [255, 0, 0] } else { [60, 120, 120 + ((x + y) / 9 % 2 * 130) as u8] })
+    });
+    Picture::decode(&file(image, ImageFormat::Png)).unwrap()
+}
+
+#[test]
+fn a_reel_shows_all_of_a_marked_box_from_its_first_frame_to_its_last() {
+    const WIDTH: usize = 540;
+    let mut random = fastrand::Rng::with_seed(19);
+    for (index, look) in Look::ALL.into_iter().cycle().take(10).enumerate() {
+        let (width, height) = [(600, 800), (960, 640)][index % 2];
+        let mark = any_box(&mut random);
+        let footage = Footage::Photo(with_red_box(width, height, mark).marked(Some(mark)));
+        let mut draft = Draft::new(look, "Our new oak stairs");
+        draft.brand.colors = vec![[20, 60, 160]];
+        let scene = Scene { role: Role::Point, fields: draft.fields, footage, ..Scene::default() };
+        let reel = Reel { look, brand: draft.brand, headline_font: None, variation: 0 };
+        let mut shot = reel.shot(index, &scene, 3 * FPS).unwrap();
+        for number in [0, 3 * FPS] {
+            let frame = shot.frame(number, None);
+            let red_plane = &frame[frame.len() / 6 * 5..];
+            let red: Vec<usize> = (0..red_plane.len()).filter(|at| red_plane[*at] > 215).collect();
+            let span = |of: fn(usize) -> usize| {
+                let places = || red.iter().copied().map(of);
+                (places().max().unwrap() + 1 - places().min().unwrap()) as f32
+            };
+            let across = span(|at| at % WIDTH);
+            let down = span(|at| at / WIDTH);
+            let shape = (mark[2] - mark[0]) * width as f32 / ((mark[3] - mark[1]) * height as f32);
+            assert!((across / down / shape - 1.0).abs() < 0.04, "{look:?} {mark:?} is cut in frame {number}");
+            assert!(red.len() as f32 > 0.97 * across * down, "{look:?} {mark:?} is covered in frame {number}");
+        }
+    }
+}
