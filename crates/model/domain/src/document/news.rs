@@ -100,7 +100,7 @@ impl Item {
     }
 
     pub fn is_closed_on(&self, day: Date) -> bool {
-        self.closed.contains(&day) || (self.weekly.contains(&Day::of(day.weekday())) && self.days.contains(day))
+        self.closed.contains(&day) || (self.weekly.contains(&Day::of(day)) && self.days.contains(day))
     }
 
     pub(super) fn checked(self) -> Result<Self, FieldError> {
