@@ -22,24 +22,9 @@ found = Answers found: { $count }. Check each, and create its draft.
 # $name (String)
 reply-from = Reply from { $name }
 left-over = These pasted lines are in no answer. Copy any that belong to one.
-news-title = Anything new this week?
 news-placeholder = A deal, a closure, a new colleague …
 news-hint = Write it as you’d tell a customer. It becomes a draft, and overrides your website while it holds.
-news-save = Save
-news-edit = Edit
-news-remove = Remove
-news-until = Holds until
-# $day (String)
-news-holds = Holds until { $day }
-# $first (String), $day (String)
-news-holds-from = Holds from { $first } until { $day }
 # $days (String)
 news-closed = Closed: { $days }
 news-contradicts = Scheduled posts that contradict it:
-# $day (String)
-news-added = News added. It holds until { $day }.
-# $day (String)
-news-added-from = News added. It holds from { $day }.
 news-corrected = News updated.
-news-removed = News removed.
-news-removed-post-stays = News removed. Its post stays, because it was edited, kept or scheduled.

@@ -136,6 +136,12 @@ const SCREENS: &[Screen] = &[
         then: |window| click(window, "#open-assistant"),
     },
     Screen { name: "week-plan", route: "#/calendar/plan", ready: ".planned-post img", then: |_| {} },
+    Screen {
+        name: "week-items",
+        route: "#/calendar/plan",
+        ready: "#plan-notes-toggle",
+        then: |window| click(window, "#plan-notes-toggle"),
+    },
     Screen { name: "calendar", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["1"]) },
     Screen { name: "calendar-current", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["j"]) },
     Screen { name: "calendar-week", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["2"]) },

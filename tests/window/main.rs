@@ -118,6 +118,7 @@ mod video_editor;
 mod website;
 mod week;
 mod week_chat;
+mod week_notes;
 mod week_plan;
 mod week_prompt;
 mod week_status;

@@ -119,7 +119,7 @@ fn a_later_monday_with_news_and_five_photos_takes_at_most_six_actions() {
     window.choose_files("#today-photo-files", &photos.each_ref().map(PathBuf::as_path));
     window.see_within("Added 5 photos", 3 * PATIENCE);
     by_id(window, "today-plan").click();
-    window.find("//*[contains(@class, 'unwritten-day')]/p[contains(., 'waffles')]");
+    window.find("//*[contains(@class, 'note-chip')][contains(., 'waffles')]");
     shows(window, ".planned-post", 0);
     inspect(window, "week-unwritten");
     let brief = copy_brief(window);
@@ -158,7 +158,7 @@ fn news_that_is_still_in_its_field_is_saved_and_copied() {
     window.show("#/calendar/plan", "#plan-news-text");
     by_id(&window, "plan-news-text").rewrite("We have a new oven.");
     assert!(copy_brief(&window).contains("We have a new oven."));
-    assert_eq!(window.call("list_news", &json!({}))[0]["text"], "We have a new oven.");
+    assert_eq!(window.call("list_notes", &json!({}))["notes"][0]["text"], "We have a new oven.");
 
     by_id(&window, "plan-news-text").rewrite("Ben has joined us.");
     window.see("Copy again, so that the chat gets it too.");

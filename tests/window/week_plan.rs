@@ -152,7 +152,9 @@ fn keys_act_on_the_focused_draft_and_stay_in_the_news_field() {
     by_id(window, "plan-news-text").click();
     window.type_keys("Anna and Jake are new here.");
     window.press(&[key::ENTER]);
-    window.see("News added.");
+    window.see("Message saved.");
+    window.button("Post it as typed").click();
+    window.see("Added a draft in your words.");
     by_id(window, "plan-back").click();
     shows(window, ".planned-post", planned.len());
     is_focused(window, &planned[1]);

@@ -62,15 +62,18 @@ fn the_first_news_leaves_the_unwritten_week_open() {
     let (window, _) = open_bakery(&desk, &model);
     window.show("#/calendar/plan", "#plan-news-text");
     by_id(&window, "plan-news-text").write(&format!("We have a new oven.{}", key::ENTER));
+    window.see("Your message · not read yet");
+    assert!(drafts(&window).is_empty());
+    window.button("Post it as typed").click();
     window.find("//*[contains(@class, 'unwritten-day')]/p[contains(., 'oven')]");
     shows(&window, ".planned-post", 0);
 
     // without waiting for each item to be saved
     let items = ["Noor has joined us.", "Rye is back.", "We now take cards."];
     by_id(&window, "plan-news-text").write(&items.map(|item| format!("{item}{}", key::ENTER)).concat());
-    shows(&window, ".plan-news-item", 4);
-    let news = window.call("list_news", &json!({}));
-    assert_eq!([1, 2, 3].map(|at| news[at]["text"].as_str().unwrap()), items);
+    shows(&window, ".note-chip", 4);
+    let notes = window.call("list_notes", &json!({}))["notes"].take();
+    assert_eq!([0, 1, 2].map(|at| notes[at]["text"].as_str().unwrap()), items);
 }
 
 #[test]

@@ -222,11 +222,11 @@ fn week_by_rules(page: &str, files: &[&str]) -> Vec<(String, Option<String>)> {
 }
 
 #[test]
-fn without_a_model_a_websites_undescribed_photo_gets_on_a_card() {
+fn without_a_model_a_photo_from_another_box_gets_on_no_card() {
     let page = "<title>Reed Boats</title><h1>Reed Boats</h1><div><img src=\"a.png\"><img src=\"b.png\"></div>\
         <section><h2>About us</h2><p>We have built wooden boats beside the river for three generations. We still steam every plank by hand.</p></section>";
     let week = week_by_rules(page, &["a.png", "b.png"]);
-    assert!(week.iter().any(|(text, photo)| text.contains("wooden boats") && photo.is_some()), "{week:?}");
+    assert!(week.iter().any(|(text, photo)| text.contains("wooden boats") && photo.is_none()), "{week:?}");
 }
 
 #[test]

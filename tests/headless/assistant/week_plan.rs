@@ -63,6 +63,14 @@ pub fn schedule(program: &impl Program, drafts: &[Value]) -> Value {
     ask(program, "schedule_planned_drafts", json!({ "drafts": seen }))
 }
 
+/// Keeps each draft first, as a website's passages need.
+pub fn keep_and_schedule(program: &impl Program, drafts: &[Value]) -> Value {
+    for draft in drafts {
+        ask(program, "keep_planned_draft", json!({ "post": draft["post"], "kept": true }));
+    }
+    schedule(program, drafts)
+}
+
 pub fn stored(program: &impl Program, draft: &Value) -> Value {
     ask(program, "get_post", json!({ "post": draft["post"] }))["post"].take()
 }
@@ -96,12 +104,10 @@ fn without_a_model_a_week_has_topics_and_pictures_survives_a_restart_and_is_sche
         assert_eq!(json!([draft["persona"], draft["topic"]["origin"], draft["model"]]), json!([persona, "Menu", null]));
         assert!(draft["topic"]["reason"].as_str().unwrap().starts_with("No post") && draft["text"] != "", "{draft}");
         let card = scene.ask("find_cards", json!({ "media": [draft["image"]["media"]] }))[0]["card"].take();
-        assert_eq!(card["text"]["slides"][0]["photo"] == photo, title(draft) == "Quince tart", "{draft}");
+        assert!(card["text"]["slides"][0]["photo"].is_null(), "no photo is guessed from its words: {draft}");
         assert!(card.is_object(), "{draft}");
         assert_eq!(stored(&scene.laptop, draft)["status"], "draft");
     }
-    let shows_tart = |draft: &Value| draft["image"]["alt"].as_str().unwrap().ends_with("A quince tart on a plate");
-    assert!(week.iter().any(shows_tart), "{week:?}");
 
     let done = schedule(&scene.laptop, &week);
     assert_eq!((list(&done["scheduled"]).len(), &done["left"]), (3, &json!([])), "{done}");
@@ -301,6 +307,38 @@ pub(super) fn from_site(scene: &Scene, site: &Site) {
 }
 
 #[test]
+fn a_websites_passage_is_scheduled_only_after_a_person_has_kept_or_edited_it() {
+    let scene = Scene::bare();
+    let site = Site::empty();
+    let page = "<!doctype html><html lang=\"en\"><title>Reed Boats</title><main><h1>Reed Boats</h1>\
+        <h2>Winter storage</h2><p>Your boat rests on padded racks in a dry barn until the river has thawed.</p>\
+        <h2>Lantern tours</h2><p>Now that the midsummer nights are here, we drift down to the weir after dark.</p>\
+        <h2>Rowing lessons</h2><p>Beginners learn to feather an oar on the calm water above the mill.</p></main>";
+    site.put("/", 200, page);
+    from_site(&scene, &site);
+    plan(&scene.laptop);
+    let passages =
+        || Vec::from_iter(drafts(&scene.laptop).into_iter().filter(|one| one["topic"]["is_passage"] == true));
+    let week = passages();
+    assert_eq!(week.len(), 3, "{week:?}");
+    scene.choose("tiny");
+    scene.model.will_say(&[&answer(&week[0], "See you!")]);
+    scene.ask("replace_planned_draft", json!({ "post": week[0]["post"], "with": "wording" }));
+    assert_eq!(passages()[0]["model"], "tiny");
+
+    let done = schedule(&scene.laptop, &passages());
+    let kinds: Value = list(&done["left"]).iter().map(|left| left["why"]["input"]["problem"]["kind"].clone()).collect();
+    assert_eq!((&done["scheduled"], kinds), (&json!([]), json!(vec!["starting_point"; 3])), "{done}");
+    let counted = scene.ask("get_week_schedule", json!({}));
+    let waiting = list(&counted["held"]).iter().filter(|held| held["hold"] == "starting_point").count();
+    assert_eq!((&counted["ready"], waiting), (&json!([]), 3), "{counted}");
+
+    edit(&scene.laptop, &week[1], "Come out on the river with us.");
+    assert_eq!(schedule(&scene.laptop, &passages())["scheduled"], json!([week[1]["post"]]));
+    assert_eq!(keep_and_schedule(&scene.laptop, &passages()[..1])["scheduled"], json!([week[0]["post"]]));
+}
+
+#[test]
 fn a_new_article_is_planned_once_with_its_link() {
     let (scene, site) = (Scene::bare(), Site::bikes());
     from_site(&scene, &site);
@@ -349,7 +387,7 @@ fn each_made_up_business_gets_seven_posts_with_pictures_without_a_model() {
         for draft in &week {
             println!("{} | {} | {} | {}", draft["topic"]["kind"], title(draft), draft["text"], draft["image"]["alt"]);
         }
-        let done = schedule(&scene.laptop, &week);
+        let done = keep_and_schedule(&scene.laptop, &week);
         assert_eq!(list(&done["scheduled"]).len(), 7, "{done}");
     }
 }

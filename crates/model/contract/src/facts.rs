@@ -1,6 +1,8 @@
 //! A persona's facts, and the statements that contradict them.
 
+use domain::document::fact::Fact;
 pub use domain::document::fact::{FactKind, Passage};
+use domain::document::news::{Item, News};
 use domain::id::{DocumentId, PersonaId, PostId, SeriesId};
 use domain::outdated::FactChange;
 use jiff::Timestamp;
@@ -32,6 +34,9 @@ pub struct FactView {
     /// A file's name or a page's URL.
     pub source: String,
     pub updated_at: Timestamp,
+    /// Set if it is the owner's news.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub item: Option<Item>,
 }
 
 impl FactView {
@@ -41,6 +46,11 @@ impl FactView {
     /// They stay until someone deletes their lines.
     pub fn warnings(&self) -> impl Iterator<Item = &str> {
         self.text.lines().filter_map(|line| line.strip_prefix(Self::WARNING))
+    }
+
+    /// `None` if it is no news.
+    pub fn news(&self) -> Option<News> {
+        News::of(&Fact { text: self.without_warnings(), item: self.item.clone(), ..Fact::default() })
     }
 
     pub fn without_warnings(&self) -> String {

@@ -1,7 +1,6 @@
 //! One fact in the list.
 
 use contract::facts::{DeleteFact, FactKind, FactView, GetFact};
-use domain::document::news::News;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -54,7 +53,7 @@ pub fn FactCard(props: &Props) -> Html {
     let deleted = t.deleted(&fact.title);
     let delete = move |_: MouseEvent| toaster.run(DeleteFact { fact: id }, deleted.clone());
     let (text, warnings) = (fact.without_warnings(), fact.warnings().collect::<Vec<_>>().join(" "));
-    let text = News::of(&text).map_or(text, |news| news.text);
+    let text = fact.news().map_or(text, |news| news.text);
     let mut lines = text.lines().filter(|line| !line.trim().is_empty());
     let mut shown: Vec<&str> = lines.by_ref().take(LINES_SHOWN).collect();
     shown.extend(lines.next().map(|_| "…"));

@@ -1,10 +1,9 @@
 //! The dialog that adds or edits a fact's text.
 
 use contract::facts::{FactKind, FactSaved, FactView, SaveFact};
-use contract::news::SaveNews;
+use contract::news::CorrectItem;
 use domain::document::Problem;
 use domain::document::fact::Fact;
-use domain::document::news::News;
 use domain::id::{DocumentId, PersonaId};
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -34,7 +33,7 @@ pub struct Editing {
 impl Editing {
     pub fn of(fact: FactView) -> Self {
         let (text, warnings) = (fact.without_warnings(), fact.warnings().collect::<Vec<_>>().join(" "));
-        let news = News::of(&text);
+        let news = fact.news();
         Self {
             is_news: news.is_some(),
             fact: Some(fact.id),
@@ -75,9 +74,11 @@ pub fn FactForm(props: &Props) -> Html {
             if let Some(found) = text.trim().is_empty().then_some(Problem::Empty).or(too_long) {
                 wrong.set(Some(found));
                 crate::platform::focus_id("fact-text");
-            } else if is_news && !saving.replace(true) {
-                // this also corrects its last day and its draft
-                let command = SaveNews { news: fact, text: Some((*text).clone()), ..SaveNews::default() };
+            } else if let Some(item) = fact.filter(|_| is_news)
+                && !saving.replace(true)
+            {
+                // this also corrects its days and its posts
+                let command = CorrectItem { text: Some((*text).clone()), ..CorrectItem::of(item) };
                 let saving = saving.clone();
                 let onclose = onclose.clone();
                 let toaster = toaster.clone();

@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
 use contract::ApiError;
-use contract::news::{NewsSaved, SaveNews};
+use contract::news::{AddNote, NoteAdded};
 use contract::photo_groups::ListPhotoGroups;
 use contract::posts::ImageSize;
 use domain::id::{MediaId, PersonaId};
@@ -73,8 +73,8 @@ pub fn use_typed_news(persona: PersonaId) -> TypedNews {
     TypedNews { persona, text: typed_for(persona), set, may_change }
 }
 
-/// Empties the field at once for the next item, and saves its text after the earlier ones. A refused text returns to the field.
-pub async fn save_typed_news(typed: &TypedNews) -> Result<Option<NewsSaved>, ApiError> {
+/// Empties the field at once for the next note, and saves its text after the earlier ones. A refused text returns to the field.
+pub async fn save_typed_news(typed: &TypedNews) -> Result<Option<NoteAdded>, ApiError> {
     let text = typed_for(typed.persona);
     let (_done, ended) = oneshot::channel();
     let earlier = LAST_SAVE.replace(Some(ended));
@@ -89,7 +89,7 @@ pub async fn save_typed_news(typed: &TypedNews) -> Result<Option<NewsSaved>, Api
     if !has_text {
         return Ok(None);
     }
-    let saved = call(SaveNews { persona: Some(typed.persona), text: Some(text.clone()), ..SaveNews::default() }).await;
+    let saved = call(AddNote { persona: Some(typed.persona), text: text.clone() }).await;
     SAVING.set(SAVING.get().saturating_sub(1));
     if saved.is_err() {
         let since = typed_for(typed.persona);
@@ -210,7 +210,7 @@ pub fn NewsRow(&RowProps { persona }: &RowProps) -> Html {
         <div id="today-material" class="stack" ondragenter={Uploading::accept()} ondragover={Uploading::accept()} ondrop={photos.ondrop()}>
             <div class="row wrap news-row">
                 if typed.may_change {
-                    <TextInput id="today-news" label={texts.questions.news_title()} placeholder={texts.questions.news_placeholder()}
+                    <TextInput id="today-news" label={texts.owner_notes.title()} placeholder={texts.owner_notes.placeholder()}
                         value={typed.text.clone()} wrong={saving.error().is_some()} oninput={typed.set.clone()} onenter={plan.clone()} />
                 }
                 { waiting }

@@ -1,37 +1,30 @@
-//! "Anything new this week?": one field, and the news that still holds.
+//! "Tell Sendoff anything": one box that saves a note, on the unwritten week and below a planned one.
 
 use contract::ApiError;
-use contract::facts::OutdatedPost;
-use contract::news::{DeleteNews, ListNews, NewsView, SaveNews};
-use contract::upcoming_check::CheckUpcomingPosts;
+use contract::models::ModelView;
+use contract::news::{ListNotes, NotesAndItems};
+use contract::week_brief::{GetWeekBrief, WeekBrief};
 use domain::id::PersonaId;
-use jiff::civil::Date;
+use ui_state::screens::week_plan::TELL;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::material::{TypedNews, save_typed_news};
-use crate::backend::{use_action, use_query, use_query_if};
-use crate::components::{Button, DateField, Look, TextArea, To};
-use crate::frame::context::use_frame;
+use super::acts::bind;
+use super::answer::Answer;
+use super::chat::{Chat, Reading};
+use super::items::Chips;
+use super::material::{TypedNews, save_typed_news, use_typed_news};
+use crate::backend::{Query, use_query};
+use crate::components::{Button, Glyph, Icon, IconButton, Look, TextArea};
+use crate::frame::context::{use_commands, use_frame};
 use crate::platform;
-use crate::route::Route;
+use crate::screens::assistant::destination;
 use crate::screens::questions::refusal;
 
+/// On the unwritten week.
 pub const FIELD: &str = "plan-news-text";
-const EDITED_TEXT: &str = "plan-news-edited";
-const EDITED_DAY: &str = "plan-news-until";
-/// Of the soonest posts that contradict any fact, so many are looked at. Today lists them all.
-const OUTDATED_MAX: u32 = 100;
-/// More closed days in a row are shown as a period.
-const LISTED_DAYS_MAX: usize = 3;
-
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    pub persona: PersonaId,
-    pub typed: TypedNews,
-    /// Below the field, while that is empty.
-    pub children: Html,
-}
+/// Below the posts.
+const PANEL_FIELD: &str = "plan-note-text";
 
 /// Enter saves, and Esc leaves. Shift+Enter starts a new line.
 fn field_keys(onsave: Callback<()>, onleave: Callback<()>) -> Callback<KeyboardEvent> {
@@ -39,10 +32,7 @@ fn field_keys(onsave: Callback<()>, onleave: Callback<()>) -> Callback<KeyboardE
         let run = match event.key().as_str() {
             // an input method uses both keys
             _ if event.is_composing() || event.default_prevented() => return,
-            "Enter" if event.ctrl_key() || event.meta_key() => &onsave,
-            "Enter" if !event.shift_key() && platform::focused().is_some_and(|one| one.tag_name() == "TEXTAREA") => {
-                &onsave
-            }
+            "Enter" if !event.shift_key() => &onsave,
             "Escape" => &onleave,
             _ => return,
         };
@@ -52,21 +42,22 @@ fn field_keys(onsave: Callback<()>, onleave: Callback<()>) -> Callback<KeyboardE
     })
 }
 
-#[component]
-pub fn WeekNews(props: &Props) -> Html {
-    let (texts, clock, toaster) = use_frame();
-    let t = texts.questions;
-    let persona = Some(props.persona);
-    let may_change = props.typed.may_change;
-    let all = use_query(ListNews { persona }).data.unwrap_or_default();
-    let check = use_query_if((!all.is_empty()).then_some(CheckUpcomingPosts { limit: Some(OUTDATED_MAX) }));
-    let check = check.data.unwrap_or_default();
-    // several items may be on their way, and one that is saved mustn't hide another's refusal
+struct NoteBox {
+    field: Html,
+    onsave: Callback<MouseEvent>,
+    refusal: Html,
+}
+
+/// Esc moves the focus to the first element that matches `beside`.
+#[hook]
+fn use_note_box(id: &'static str, typed: &TypedNews, beside: &'static str) -> NoteBox {
+    let (texts, _, toaster) = use_frame();
+    let t = texts.owner_notes;
+    // several notes may be on their way, and one that is saved mustn't hide another's refusal
     let refused = use_state_eq(|| None::<ApiError>);
-    let typed = &props.typed;
-    let has_text = typed.has_text();
-    let today = clock.today();
-    let add = {
+    let focus = Callback::from(move |()| platform::focus_id(id));
+    use_commands(Vec::from_iter(typed.may_change.then(|| bind(&TELL, focus))));
+    let save = {
         let refused = refused.setter();
         let typed = typed.clone();
         Callback::from(move |()| {
@@ -76,168 +67,153 @@ pub fn WeekNews(props: &Props) -> Html {
             refused.set(None);
             spawn_local(async move {
                 match save_typed_news(&typed).await {
-                    Ok(Some(saved)) => {
-                        let name = |day: Date| texts.time.short_day(day, today);
-                        let said = match saved.news.from {
-                            Some(first) => t.news_added_from(&name(first)),
-                            None => t.news_added(&name(saved.news.until)),
-                        };
-                        toaster.done_in_steps(said, &saved.undo);
-                    }
+                    Ok(Some(saved)) => toaster.done_in_steps(t.added(), saved.undo.as_slice()),
                     Ok(None) => {}
                     Err(error) => refused.set(Some(error)),
                 }
             });
         })
     };
-    let onclick = add.reform(|_: MouseEvent| platform::focus_id(FIELD));
-    let onkeydown = field_keys(add, Callback::from(|()| platform::focus_id("plan-choose-photos")));
-    let rows = all.iter().map(|news| {
-        let is_its = |post: &&OutdatedPost| post.contradictions.iter().any(|found| found.passage.fact == news.id);
-        let contradicted: Vec<OutdatedPost> = check.outdated.iter().filter(is_its).cloned().collect();
-        html! { <Row key={news.id.to_string()} news={news.clone()} {contradicted} {may_change} /> }
+    let leave = Callback::from(move |()| {
+        let found = platform::document().and_then(|document| document.query_selector(beside).ok().flatten());
+        found.iter().for_each(platform::focus_in_place);
     });
+    let onsave = save.reform(move |_: MouseEvent| platform::focus_id(id));
+    let field = html! {
+        <div class="stack note-field" onkeydown={field_keys(save, leave)}>
+            <TextArea {id} rows=1 label={t.title()} placeholder={t.placeholder()} value={typed.text.clone()}
+                wrong={refused.is_some()} oninput={typed.set.clone()} />
+        </div>
+    };
+    NoteBox { field, onsave, refusal: refused.as_ref().map(|error| refusal(error, texts)).unwrap_or_default() }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub persona: PersonaId,
+    pub typed: TypedNews,
+    /// A writer is at work.
+    pub is_reading: bool,
+    /// Below the field, while that is empty.
+    pub children: Html,
+}
+
+#[component]
+pub fn WeekNews(props: &Props) -> Html {
+    let (texts, _, _) = use_frame();
+    let t = texts.owner_notes;
+    let typed = &props.typed;
+    let told = use_query(ListNotes { persona: Some(props.persona) });
+    let note_box = use_note_box(FIELD, typed, "#plan-choose-photos");
     html! {
-        <section id="plan-news" aria-label={t.news_title()}>
-            <div class="unwritten-head"><h2>{ t.news_title() }</h2><span class="muted">{ texts.frame.optional() }</span></div>
-            if !all.is_empty() { <ul class="stack" data-own-keys="">{ for rows }</ul> }
-            if may_change {
-                <div class="stack" {onkeydown}>
-                    <TextArea id={FIELD} label={t.news_title()} placeholder={t.news_placeholder()} value={typed.text.clone()}
-                        wrong={refused.is_some()} oninput={typed.set.clone()} />
-                </div>
-            }
-            if has_text {
+        <section id="plan-news" aria-label={t.title()}>
+            <div class="unwritten-head"><h2>{ t.title() }</h2><span class="muted">{ texts.frame.optional() }</span></div>
+            <Chips told={told.data.clone().unwrap_or_default()} may_change={typed.may_change} is_reading={props.is_reading} field={FIELD} />
+            if let Some(error) = &told.error { { refusal(error, texts) } }
+            if typed.may_change { { note_box.field } }
+            if typed.has_text() {
                 <div class="row">
-                    <p class="hint grow">{ t.news_hint() }</p>
-                    <Button id="plan-news-add" {onclick}>{ texts.unwritten_week.add() }</Button>
+                    <p class="hint grow">{ t.hint() }</p>
+                    <Button id="plan-news-add" onclick={note_box.onsave}>{ texts.unwritten_week.add() }</Button>
                 </div>
             } else {
                 { props.children.clone() }
             }
-            if let Some(error) = &*refused { { refusal(error, texts) } }
+            { note_box.refusal }
         </section>
     }
 }
 
 #[derive(Properties, PartialEq)]
-struct RowProps {
-    news: NewsView,
-    contradicted: Vec<OutdatedPost>,
-    may_change: bool,
+pub struct PanelProps {
+    pub persona: PersonaId,
+    pub told: Query<NotesAndItems>,
+    pub request: GetWeekBrief,
+    /// The reply to `request`, while a note is unread.
+    pub brief: Query<WeekBrief>,
+    pub answer: Answer,
+    pub model: Option<ModelView>,
+    pub may_chat: bool,
+    pub is_running: bool,
+    /// Has the model plan the week with the notes.
+    pub onwrite: Callback<()>,
+    pub onshort: Callback<bool>,
 }
 
-fn listed(days: &[Date], name: impl Fn(Date) -> String) -> String {
-    let follows = |pair: &[Date]| matches!(pair, [day, next] if day.tomorrow().is_ok_and(|after| after == *next));
-    match days {
-        [first, .., last] if days.len() > LISTED_DAYS_MAX && days.windows(2).all(follows) => {
-            format!("{} – {}", name(*first), name(*last))
-        }
-        _ => days.iter().copied().map(name).collect::<Vec<_>>().join(" · "),
-    }
-}
-
+/// The box below a planned week. Its chips unfold while something is new or waits, and an unread note offers the writer.
 #[component]
-fn Row(props: &RowProps) -> Html {
-    let (texts, clock, toaster) = use_frame();
-    let t = texts.questions;
-    let news = &props.news;
-    let action = use_action();
-    let is_editing = use_state_eq(|| false);
-    let edit = is_editing.setter().to_callback().reform(|is_open: bool| {
-        platform::focus_when_drawn(if is_open { EDITED_TEXT } else { FIELD });
-        is_open
+pub fn NotesPanel(props: &PanelProps) -> Html {
+    let (texts, _, _) = use_frame();
+    let t = texts.owner_notes;
+    let typed = use_typed_news(props.persona);
+    let note_box = use_note_box(PANEL_FIELD, &typed, ".planned-post.current, #plan-more");
+    let prefers_chat = use_state_eq(|| false);
+    let reading = use_state_eq(|| None::<Reading>);
+    let told = props.told.data.clone().unwrap_or_default();
+    let count = told.notes.len() + told.items.len();
+    let unread = told.notes.iter().filter(|note| !note.is_read).count();
+    let waiting = unread + told.items.iter().filter(|item| item.question.is_some()).count();
+    let imported = props.answer.imported.as_ref().map_or(0, |done| done.items.len());
+    let is_open = use_state_eq(|| false);
+    use_effect_with((waiting, imported), {
+        let is_open = is_open.setter();
+        move |(waiting, imported)| {
+            if waiting + imported > 0 {
+                is_open.set(true);
+            }
+        }
     });
-    if *is_editing {
-        return html! { <Editor news={news.clone()} onclose={edit.reform(|()| false)} /> };
+    if !typed.may_change && count == 0 {
+        return Html::default();
     }
-    let remove = {
-        let action = action.clone();
-        let id = news.id;
-        Callback::from(move |_: MouseEvent| {
-            let toaster = toaster.clone();
-            action.run(DeleteNews { news: id }, move |deleted| {
-                let said = if deleted.remaining.is_some() { t.news_removed_post_stays() } else { t.news_removed() };
-                toaster.done_in_steps(said, &deleted.undo);
-                platform::focus_id(FIELD);
-            });
-        })
-    };
-    let name = |day: Date| texts.time.short_day(day, clock.today());
-    let holds = match news.from {
-        Some(first) => t.news_holds_from(&name(first), &name(news.until)),
-        None => t.news_holds(&name(news.until)),
-    };
-    let posts = props.contradicted.iter().map(|outdated| {
-        let route = outdated.post.map_or(Route::Calendar, |post| Route::Post { post });
-        html! { <To {route} class="text-link cut"><bdi>{ &outdated.title }</bdi></To> }
-    });
-    html! {
-        <li class="stack plan-news-item">
-            <div class="row wrap">
-                <div class="grow">
-                    <p class="plan-news-words" dir="auto">{ &news.text }</p>
-                    <p class="sm muted">
-                        { holds }
-                        if !news.closed.is_empty() { { " · " }{ t.news_closed(&listed(&news.closed, name)) } }
-                    </p>
-                </div>
-                if props.may_change {
-                    <Button look={Look::Quiet} onclick={edit.reform(|_: MouseEvent| true)}>{ t.news_edit() }</Button>
-                    <Button look={Look::Quiet} busy={action.is_busy()} onclick={remove}>{ t.news_remove() }</Button>
+    let is_unfolded = *is_open && count > 0;
+    let writer = match props.model.as_ref().filter(|_| !*prefers_chat) {
+        _ if unread == 0 || !is_unfolded || !typed.may_change => None,
+        Some(model) => Some(html! {
+            <div>
+                <Button id="plan-read-notes" icon={Icon::Sparkle} busy={props.is_running} onclick={props.onwrite.reform(|_: MouseEvent| ())}>{ t.have_it_read() }</Button>
+                <p class="hint">{ destination(model, texts) }</p>
+                if props.may_chat {
+                    <Button look={Look::Quiet} onclick={prefers_chat.setter().to_callback().reform(|_: MouseEvent| true)}>{ texts.unwritten_week.use_chat() }</Button>
                 }
             </div>
-            if !props.contradicted.is_empty() { <p class="row wrap sm">{ t.news_contradicts() }{ for posts }</p> }
-            if let Some(error) = action.error() { { refusal(error, texts) } }
-        </li>
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct EditorProps {
-    news: NewsView,
-    onclose: Callback<()>,
-}
-
-#[component]
-fn Editor(props: &EditorProps) -> Html {
-    let (texts, _, toaster) = use_frame();
-    let t = texts.questions;
-    let action = use_action();
-    let text = use_state_eq(|| props.news.text.clone());
-    let until = use_state_eq(|| props.news.until.to_string());
-    let last_day = until.parse::<Date>().ok();
-    let is_complete = last_day.is_some() && !text.trim().is_empty();
-    let save = {
-        let action = action.clone();
-        let onclose = props.onclose.clone();
-        // a day that wasn't changed follows the new words
-        let chosen = last_day.filter(|day| *day != props.news.until);
-        let request = SaveNews { persona: None, news: Some(props.news.id), text: Some((*text).clone()), until: chosen };
-        Callback::from(move |()| {
-            if !is_complete || action.is_busy() {
-                return;
+        }),
+        None => props.may_chat.then(|| {
+            let onread = reading.setter().to_callback().reform(|_: MouseEvent| Some(Reading::First));
+            html! {
+                <Chat request={props.request.clone()} brief={props.brief.clone()} answer={props.answer.clone()} typed={typed.clone()}
+                    is_busy={props.is_running} reading={reading.clone()} {onread} onshort={props.onshort.clone()} />
             }
-            let toaster = toaster.clone();
-            let onclose = onclose.clone();
-            action.run(request.clone(), move |saved| {
-                toaster.done_in_steps(t.news_corrected(), &saved.undo);
-                onclose.emit(());
-            });
-        })
+        }),
     };
-    let onkeydown = field_keys(save.clone(), props.onclose.clone());
+    let toggle = is_open.setter().to_callback().reform(move |_: MouseEvent| !is_unfolded);
     html! {
-        <li class="stack plan-news-item" {onkeydown}>
-            <TextArea id={EDITED_TEXT} rows=2 label={t.news_title()} value={(*text).clone()} oninput={text.setter().to_callback()} />
-            <div class="row wrap">
-                <label for={EDITED_DAY}>{ t.news_until() }</label>
-                <DateField id={EDITED_DAY} value={(*until).clone()} onchange={until.setter().to_callback()} />
-                <span class="grow" />
-                <Button look={Look::Quiet} onclick={props.onclose.reform(|_: MouseEvent| ())}>{ texts.frame.cancel() }</Button>
-                <Button look={Look::Go} disabled={!is_complete} busy={action.is_busy()} onclick={save.reform(|_: MouseEvent| ())}>{ t.news_save() }</Button>
+        <section id="plan-notes" class="card notes-panel" aria-label={t.title()}>
+            <div class="notes-main">
+                if is_unfolded {
+                    if writer.is_some() {
+                        <p class="sm muted">{ texts.unwritten_week.replaces_drafts() }</p>
+                    } else if typed.may_change && !told.items.is_empty() {
+                        <p class="sm muted">{ t.click_to_correct() }</p>
+                    }
+                    <Chips {told} may_change={typed.may_change} is_reading={props.is_running} field={PANEL_FIELD} />
+                }
+                <div class="row">
+                    if typed.may_change {
+                        <label for={PANEL_FIELD} class="row"><Glyph icon={Icon::Sparkle} />{ t.title() }</label>
+                        { note_box.field }
+                        <IconButton id="plan-note-add" icon={Icon::Send} label={t.send()} disabled={!typed.has_text()} onclick={note_box.onsave} />
+                    }
+                    if count > 0 {
+                        <button type="button" id="plan-notes-toggle" class="btn quiet" aria-expanded={is_unfolded.to_string()} onclick={toggle}>
+                            { t.saved(count) }<Glyph icon={if is_unfolded { Icon::Down } else { Icon::Up }} />
+                        </button>
+                    }
+                </div>
+                if let Some(error) = &props.told.error { { refusal(error, texts) } }
+                { note_box.refusal }
             </div>
-            if let Some(error) = action.error() { { refusal(error, texts) } }
-        </li>
+            if let Some(writer) = writer { <div class="notes-writer">{ writer }</div> }
+        </section>
     }
 }

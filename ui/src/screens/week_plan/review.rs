@@ -269,6 +269,7 @@ pub fn Review(props: &Props) -> Html {
                         if may_edit { { add.notice.clone() } }
                         if !is_writing { <Unchecked {persona} checks={checks.clone()} may_chat={may_edit && !lacks_account && !is_local_only} /> }
                     </div>
+                    if has_grid { { writing.below.clone() } }
                     if !posts.is_empty() && !lacks_account {
                         <DeliveryBar {persona} scheduling={scheduling.clone()} {may_edit} {is_writing} onschedule={schedule} />
                     }

@@ -150,7 +150,7 @@ pub fn Unwritten(props: &Props) -> Html {
                             <div class="unwritten-pair"><h2 class="unwritten-piece">{ texts.week_plan.piece_chat(piece.as_str()) }</h2></div>
                         } else {
                             <div class="unwritten-pair">
-                                <WeekNews {persona} typed={typed.clone()}><Stuck {persona} onask={props.onask.clone()} /></WeekNews>
+                                <WeekNews {persona} typed={typed.clone()} is_reading={props.is_running}><Stuck {persona} onask={props.onask.clone()} /></WeekNews>
                                 <PhotoTray {persona} photos={photos.clone()} {unused} />
                             </div>
                         }

@@ -3,6 +3,7 @@
 use contract::ApiError;
 use contract::accounts::ListAccounts;
 use contract::models::{GetAssistant, ModelFault};
+use contract::news::ListNotes;
 use contract::week_brief::PieceDrafted;
 use contract::week_plan::{CancelDraftWeek, DraftWeek, PlannedDraftView, ShortContext, Shortfall};
 use contract::week_schedule::GetWeekSchedule;
@@ -18,6 +19,7 @@ use super::chat::{COPY, brief_request, use_local_only};
 use super::days::{DAYS, days_of};
 use super::entry::take_request;
 use super::lessons::{Lessons, use_has_lessons};
+use super::news::NotesPanel;
 use super::notices::progress;
 use super::stuck::QuestionsDialog;
 use super::unwritten::{Unwritten, WRITE};
@@ -42,6 +44,8 @@ pub struct Writing {
     pub header: Html,
     /// What stands above the posts.
     pub above: Html,
+    /// The box for notes, below the posts.
+    pub below: Html,
     pub is_running: bool,
     /// What is said while there is nothing to count.
     pub waiting: &'static str,
@@ -222,7 +226,9 @@ pub fn use_writing(
     let mut request = brief_request(persona, first_day(week));
     request.piece = piece.and_then(|done| done.piece);
     request.short = *is_short;
-    let brief = use_query_if((is_shown && may_chat).then(|| request.clone()));
+    let told = use_query(ListNotes { persona: Some(persona) });
+    let has_unread = told.data.as_ref().is_some_and(|told| told.notes.iter().any(|note| !note.is_read));
+    let brief = use_query_if(((is_shown || has_unread) && may_chat).then(|| request.clone()));
 
     let open = {
         let wish = wish.setter();
@@ -288,6 +294,13 @@ pub fn use_writing(
                 <Notice>{ if shortfall == Shortfall::NoTopics { t.few_topics() } else { t.no_more_slots() } }</Notice>
             }
         </>
+    };
+
+    let below = html! {
+        if may_plan {
+            <NotesPanel {persona} {told} request={request.clone()} brief={brief.clone()} answer={answer.clone()} model={model.clone()} {may_chat} {is_running}
+                onwrite={fill.reform(|()| Week::This)} onshort={is_short.setter().to_callback()} />
+        }
     };
 
     let show = sheet.setter().to_callback();
@@ -364,5 +377,19 @@ pub fn use_writing(
         true => Wish::Posts,
         false => Wish::Piece(done),
     });
-    Writing { page, sub, header, above, is_running, waiting, stop, menu, plan_following, onpiece, dialogs, added }
+    Writing {
+        page,
+        sub,
+        header,
+        above,
+        below,
+        is_running,
+        waiting,
+        stop,
+        menu,
+        plan_following,
+        onpiece,
+        dialogs,
+        added,
+    }
 }

@@ -88,6 +88,7 @@ locale::texts! {
     keyed network_guides,
     networks,
     organisation_apps,
+    owner_notes,
     personas,
     phone,
     photos,

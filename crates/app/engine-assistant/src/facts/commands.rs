@@ -24,9 +24,9 @@ pub(super) fn shortened(text: &str, characters: usize) -> String {
 }
 
 fn view(Typed { id, text: fact, updated_at, .. }: Typed<Fact>, characters: usize) -> FactView {
-    let Fact { persona, kind, title, text: whole, source, .. } = fact;
+    let Fact { persona, kind, title, text: whole, source, item, .. } = fact;
     let text = shortened(&whole, characters);
-    FactView { id, persona, kind, title, cut: text != whole, text, source, updated_at }
+    FactView { id, persona, kind, title, cut: text != whole, text, source, updated_at, item }
 }
 
 /// Adds `fact`, or saves it as an edit that started from `base`.

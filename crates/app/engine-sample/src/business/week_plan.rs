@@ -1,5 +1,6 @@
 //! A planned week that waits for its review. Emoji were edited out of three drafts, which the plan has learned from.
 //! The post about the farm has a photo and a sentence for each scene, so it is ready to become a Reel.
+//! The last draft is a reworded passage, which waits until it is kept or edited.
 
 use domain::assist::Source;
 use domain::document::Write;
@@ -95,8 +96,9 @@ impl Builder {
         }
         let source = Source { title: self.text(planned.title), text: self.text(planned.support), link: String::new() };
         let (origin, reason) = (self.text(planned.origin), self.text(planned.reason));
+        let is_passage = WEEK.last().is_some_and(|last| last.title == planned.title);
         let proposal = Proposal {
-            topic: Topic { kind: planned.kind, source, origin, reason, ..Topic::default() },
+            topic: Topic { kind: planned.kind, source, origin, reason, is_passage, ..Topic::default() },
             text: proposed.base.words(),
             hash: Proposal::hash_of(&proposed),
             picture: Some(if Self::has_card(&post) { PictureKind::Card } else { PictureKind::Photo }),

@@ -42,7 +42,6 @@ mod true_days;
 mod warnings;
 
 use assistant::lessons::preferences;
-use assistant::topics::{Photos, format_of};
 use contract::ApiError;
 use contract::week_plan::{Lesson, Topic, TopicKind};
 use domain::account::Account;
@@ -51,7 +50,7 @@ use domain::document::audience::Audience;
 use domain::document::campaign::Campaign;
 use domain::document::fact::Fact;
 use domain::document::planned_draft::{Format, PictureKind, Proposal};
-use domain::document::website::Website;
+use domain::document::website::{Website, WebsitePhoto};
 use domain::id::{AccountId, MediaId, PersonaId};
 use domain::job::{DAY_S, plus};
 use domain::network::options::{self, OptionProblem, Options};
@@ -104,7 +103,7 @@ struct Planner {
     posts: Vec<Post>,
     lessons: Vec<Lesson>,
     /// The photos that the rules may still choose.
-    library: Photos,
+    library: Vec<WebsitePhoto>,
     times: Times,
     /// The one long piece that it plans from.
     piece: Option<Typed<Fact>>,
@@ -152,7 +151,7 @@ impl Planner {
         let lessons = learned.into_iter().map(|one| one.lesson).collect();
         let posts = posts_around(&call, around).await?;
         let usable = photos::usable(&call, &website, photos::in_use(&posts, &history, around, &[])).await?;
-        let library = photos::for_rules(&usable, &language).await?;
+        let library = photos::for_rules(usable);
         Ok(Self {
             call,
             around,
@@ -201,14 +200,12 @@ impl Planner {
             (topic.needs_writing, written.text) = (true, starting_text(&topic));
         }
         let mut draft = self.empty_draft(&topic, only).await?;
-        let format = format_of(&topic, &self.language);
-        self.label(&mut draft, format);
         self.set_text(&mut draft, &written);
         let mut picture = self.picture_by_rules(&draft, &topic, photo, &written.headline).await?;
         picture.design.variation = variation;
         let shown = self.illustrate(&mut draft, &picture, &topic.source.title).await;
         if shown.photos.is_empty() {
-            self.suggest_photo(&mut topic, format, "");
+            self.suggest_photo(&mut topic, None, "");
         }
         self.fill_in_choices(&mut draft);
         let proposal = proposal(&draft, topic, written, shown.kind);

@@ -1,5 +1,6 @@
 pub mod calendar;
 pub mod caption;
+pub mod items;
 
 use contract::week_plan::TopicKind;
 
@@ -25,6 +26,7 @@ pub const REWRITE: Shortcut = Shortcut::new(Route::WeekPlan, "r", |t| t.week_pla
 pub const ANOTHER: Shortcut = Shortcut::new(Route::WeekPlan, "n", |t| t.week_plan.another());
 pub const DISCARD: Shortcut = Shortcut::new(Route::WeekPlan, "Delete", |t| t.week_plan.discard());
 pub const CHAT: Shortcut = Shortcut::new(Route::WeekPlan, "p", |t| t.week_plan.chat_title());
+pub const TELL: Shortcut = Shortcut::new(Route::WeekPlan, "m", |t| t.owner_notes.title());
 pub const PIECE: Shortcut = Shortcut::new(Route::WeekPlan, "l", |t| t.week_plan.piece_title());
 pub const STOP: Shortcut = Shortcut::new(Route::WeekPlan, "Escape", |t| t.week_plan.stop());
 pub const SCHEDULE_ALL: Shortcut = Shortcut::new(Route::WeekPlan, "Enter", |t| t.week_plan.schedule_all()).with_main();
@@ -43,6 +45,7 @@ pub const ENTRY: Entry = Entry::page(Place::Behind(Route::Calendar), |t| t.week_
         PREVIOUS_SLIDE,
         DISCARD,
         CHAT,
+        TELL,
         PIECE,
         STOP,
         OPEN,

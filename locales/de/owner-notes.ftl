@@ -1,0 +1,58 @@
+title = Sagen Sie Sendoff alles
+placeholder = Neuigkeiten, eine Bewertung, „nur 3 Beiträge pro Woche“
+hint = Wörtlich veröffentlicht wird es nur, wenn Sie das wählen.
+send = Nachricht speichern
+added = Nachricht gespeichert.
+list = Was Sie Sendoff gesagt haben
+unread = Ihre Nachricht · noch nicht gelesen
+reading = Ihre Nachricht · wird gelesen …
+unused = Ihre Nachricht · nicht verwendet
+post-as-typed = Wörtlich posten
+posted = Entwurf mit Ihren Worten hinzugefügt.
+remove = „{ $words }“ entfernen
+removed = Entfernt.
+removed-post-stays = Entfernt. Der Beitrag dazu bleibt, weil er bearbeitet, behalten oder geplant wurde.
+offer = Angebot
+closure = Geschlossen
+event = Veranstaltung
+news = Neuigkeit
+review = Bewertung
+instruction = Anweisung
+any-time = Jederzeit
+from-now-on = Ab sofort
+from-day = Ab { $day }
+until-day = Bis { $day }
+not-a-post = Kein Beitrag
+no-post = Noch kein Beitrag
+which-days = Welche Tage sind gemeint?
+which-closed = An welchen Tagen haben Sie geschlossen?
+another-day = Anderer Tag
+choose-days = Tage wählen
+correct = Korrigieren
+corrected = Korrigiert.
+corrected-stopped =
+    { $count ->
+        [one] Korrigiert. { $count } geplanter Beitrag wartet, bis Sie ihn angesehen haben.
+       *[other] Korrigiert. { $count } geplante Beiträge warten, bis Sie sie angesehen haben.
+    }
+kind = Art
+words = Wortlaut
+closed-days = Schließtage
+closed-follow = Wenn Sie nur den ersten oder letzten Tag ändern, passen sich die Schließtage an.
+closed-day = Ein Schließtag
+add-closed = Schließtag hinzufügen
+closed-weekly = Jede Woche geschlossen am
+needs-words = Geben Sie einen Text ein, oder entfernen Sie den Eintrag.
+days-reversed = Der letzte Tag liegt vor dem ersten.
+saved =
+    { $count ->
+        [one] { $count } Eintrag gespeichert
+       *[other] { $count } Einträge gespeichert
+    }
+click-to-correct = Klicken Sie auf einen Eintrag, um ihn zu korrigieren.
+questions =
+    { $count ->
+        [one] { $count } Frage zu Ihren Neuigkeiten
+       *[other] { $count } Fragen zu Ihren Neuigkeiten
+    }
+have-it-read = Von der KI lesen lassen

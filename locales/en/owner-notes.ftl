@@ -1,0 +1,66 @@
+### The box for the owner's notes, and the items that a writer reads in them.
+
+title = Tell Sendoff anything
+placeholder = News, a review, “only 3 posts a week”
+hint = It isn’t published as typed, unless you choose that.
+send = Save message
+added = Message saved.
+list = What you told Sendoff
+unread = Your message · not read yet
+reading = Your message · reading…
+unused = Your message · not used
+post-as-typed = Post it as typed
+posted = Added a draft in your words.
+# $words (String)
+remove = Remove “{ $words }”
+removed = Removed.
+removed-post-stays = Removed. Its post stays, because it was edited, kept or scheduled.
+offer = Offer
+closure = Closed
+event = Event
+news = News
+review = Review
+instruction = Instruction
+any-time = Any time
+from-now-on = From now on
+# $day (String)
+from-day = From { $day }
+# $day (String)
+until-day = Until { $day }
+not-a-post = Not a post
+no-post = No post yet
+which-days = Which days does this mean?
+which-closed = On which days are you closed?
+another-day = Another day
+choose-days = Choose the days
+correct = Correct it
+corrected = Corrected.
+# $count (Number)
+corrected-stopped =
+    { $count ->
+        [one] Corrected. { $count } scheduled post waits until you’ve looked at it.
+       *[other] Corrected. { $count } scheduled posts wait until you’ve looked at them.
+    }
+kind = Kind
+words = Words
+closed-days = Closed days
+closed-follow = If you change only the first or the last day, the closed days follow.
+closed-day = A closed day
+add-closed = Add closed day
+closed-weekly = Closed every week on
+needs-words = Type some words, or remove it.
+days-reversed = The last day is before the first.
+# $count (Number)
+saved =
+    { $count ->
+        [one] { $count } thing is saved
+       *[other] { $count } things are saved
+    }
+click-to-correct = Click anything to correct it.
+# $count (Number)
+questions =
+    { $count ->
+        [one] { $count } question about your news
+       *[other] { $count } questions about your news
+    }
+have-it-read = Have the AI read it
