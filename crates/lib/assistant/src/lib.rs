@@ -12,6 +12,7 @@ mod brief;
 pub mod by_rules;
 mod changes;
 pub mod check;
+pub mod items;
 pub mod lessons;
 mod links;
 pub mod news;

@@ -7,6 +7,7 @@ use jiff::civil::{Date, DateTime, Time};
 use serde_json::{Map, Value};
 
 use super::looks::{self, Marks, Remarks};
+use super::notes::{self, Answered};
 use super::{feedback, formats, marks, slot};
 use crate::links::{is_hashtag, split_tail};
 use crate::words::{shortened, visible};
@@ -22,6 +23,8 @@ pub struct Plan {
     pub code: Option<String>,
     /// What the writer calls itself.
     pub writer: String,
+    /// What it read in the owner's notes.
+    pub items: Vec<Answered>,
     pub posts: Vec<Post>,
     /// The answer stops early, or one of its posts can't be read.
     pub is_incomplete: bool,
@@ -48,6 +51,8 @@ pub struct Post {
     pub hashtags: Vec<String>,
     /// The source's position, from 0.
     pub source: Option<usize>,
+    /// The label of the note that it names instead.
+    pub(super) note: Option<String>,
     pub support: Vec<String>,
     pub photo: Option<u32>,
     pub alt: String,
@@ -87,7 +92,7 @@ impl Plan {
     /// the same slot, and two posts of one answer both stay.
     ///
     /// # Errors
-    /// It has no whole post, or far too many.
+    /// It has no whole post or item, or far too many.
     pub fn read(pasted: &str) -> Result<Self, Unreadable> {
         super::pasted::read_near(pasted, None).map(|(plan, _)| plan)
     }
@@ -271,6 +276,8 @@ pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
         .map(|point| (slide(point), number(point.get("photo"))))
         .filter(|((headline, text), _)| [headline, text].iter().any(|one| one.contains(char::is_alphanumeric)))
         .unzip();
+    let note = Some(text("source")).filter(|source| notes::is_label(source));
+    let source = number(fields.get("source")).filter(|_| note.is_none());
     let post = Post {
         slot,
         day: None,
@@ -281,7 +288,8 @@ pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
         text: body,
         short,
         hashtags,
-        source: number(fields.get("source")).and_then(|number| (number as usize).checked_sub(1)),
+        source: source.and_then(|number| (number as usize).checked_sub(1)),
+        note,
         support: lines(fields.get("support")),
         photo,
         subjects,

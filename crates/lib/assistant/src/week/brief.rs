@@ -24,6 +24,8 @@ const PIECE_BUDGET: usize = 54_000;
 const CAPTION_MAX: usize = 160;
 /// Characters of the line above the voice's examples, and of the breaks between them.
 const EXAMPLES_FRAME: usize = 100;
+const INSTRUCTIONS_HEADING: &str = "The owner's instructions";
+const NOTES_HEADING: &str = "The owner's notes";
 const RESULTS_LABEL: &str = "Let at most two posts follow these, on new topics";
 
 /// The characters that parts of the brief may take. The material gets what the rest leaves.
@@ -97,9 +99,20 @@ impl Week {
         let end = section("Now write", &wording::task_again(&language)) + "\n";
         let budget = if self.is_piece && self.form == Form::Full { PIECE_BUDGET } else { self.form.budget() };
         let room = budget.saturating_sub(length(&start) + length(&before_material) + length(&end));
+        let told = self.told(room.saturating_sub(Shares::of(self.form).material_min / 4).min(budget / 2));
+        let room = room.saturating_sub(length(&told));
         let history = self.history(room.saturating_sub(Shares::of(self.form).material_min));
         let material = self.material(room.saturating_sub(length(&history)));
-        [start, history, before_material, material, end].concat()
+        [start, told, history, before_material, material, end].concat()
+    }
+
+    /// The owner's instructions and unread notes, in at most `room` characters.
+    fn told(&self, room: usize) -> String {
+        let within = |heading: &str, room: usize| room.saturating_sub(length(&section(heading, " ")));
+        let share = room.min(2 * Shares::of(self.form).list);
+        let instructions = section(INSTRUCTIONS_HEADING, &self.instruction_list(within(INSTRUCTIONS_HEADING, share)));
+        let notes = self.note_list(within(NOTES_HEADING, room.saturating_sub(length(&instructions))));
+        instructions + &section(NOTES_HEADING, &notes)
     }
 
     fn business(&self) -> String {
@@ -163,7 +176,8 @@ impl Week {
             Some(wording::RULES),
             self.sources.iter().any(has_state).then_some(wording::STATE_RULE),
             (!self.posted.is_empty()).then_some(wording::REPEAT_RULE),
-            (!self.is_piece && self.set_topics().any(Topic::is_own)).then_some(wording::OWN_RULE),
+            (!self.is_piece && self.set_topics().any(|topic| topic.is_own() && topic.item.is_none()))
+                .then_some(wording::OWN_RULE),
             self.is_piece.then_some(wording::PIECE_RULE),
         ];
         rules.into_iter().flatten().collect::<Vec<_>>().join("\n")
@@ -223,6 +237,11 @@ impl Week {
             Form::Full => format!(",\n      {slides},\n      \"poll\": [\"…\", \"…\"]"),
             Form::Short => String::new(),
         };
+        let items = if self.notes.is_empty() {
+            ""
+        } else {
+            "\n  \"items\": [\"one object for each item of the owner's notes\"],"
+        };
         let other_fields = self.form.optional(OTHER_FIELDS);
         format!(
             r#"Answer with one JSON object in a code block, in this shape. Copy `plan` as it is.
@@ -231,7 +250,7 @@ impl Week {
 {{
   "plan": "{code}",
   "writer": "your model's name",
-  "business": "its name as the material gives it, which may differ from the one below",{photo_lists}
+  "business": "its name as the material gives it, which may differ from the one below",{photo_lists}{items}
   "posts": [
     {{
       "slot": "YYYY-MM-DD HH:MM",

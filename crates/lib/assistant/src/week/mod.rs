@@ -22,6 +22,7 @@ pub mod looks;
 mod marks;
 mod material;
 mod names;
+pub mod notes;
 mod passing;
 pub mod pasted;
 mod phones;
@@ -35,6 +36,7 @@ mod values;
 mod wording;
 
 use domain::account::Account;
+use domain::document::instruction::Instruction;
 use domain::document::plan_memory::Lesson;
 use domain::document::planned_draft::{Format, Topic};
 use domain::id::MediaId;
@@ -58,6 +60,10 @@ pub struct Week {
     pub site: String,
     pub accounts: Vec<Account>,
     pub sources: Vec<Source>,
+    /// The owner's unread notes. They are no sources, so no post can rest on them until they are items.
+    pub notes: Vec<notes::Note>,
+    /// Oldest first.
+    pub instructions: Vec<Instruction>,
     pub photos: Vec<Photo>,
     pub slots: Vec<Slot>,
     /// Topics that were posted, planned or discarded lately.
@@ -87,6 +93,8 @@ impl Week {
             site: String::new(),
             accounts,
             sources: Vec::new(),
+            notes: Vec::new(),
+            instructions: Vec::new(),
             photos: Vec::new(),
             slots: Vec::new(),
             used: Vec::new(),

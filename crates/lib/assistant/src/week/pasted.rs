@@ -1,4 +1,4 @@
-//! Finds the whole posts in a pasted answer, which is untrusted input.
+//! Finds the whole posts and items in a pasted answer, which is untrusted input.
 
 use std::collections::HashSet;
 
@@ -10,6 +10,7 @@ use super::brief::HEADING;
 use super::code::PlanCode;
 use super::json::{QUOTES, Reader, key};
 use super::left_over::LeftOver;
+use super::notes::Answered;
 use super::{Plan, Post, Unreadable, marks};
 use crate::words::{stems, visible};
 
@@ -17,13 +18,15 @@ use crate::words::{stems, visible};
 const POSTS_MAX: usize = 28;
 /// Characters of all of a post's texts. No network's post is that long, with its slides and quotations.
 const POST_MAX: usize = 20_000;
+/// Of all notes together.
+const ITEMS_MAX: usize = 200;
 /// Characters of a plan's code, and of its writer's name.
 const LABEL_MAX: usize = 60;
 
 /// As [`Plan::read`], with its parsed code. Without one, `today` settles a slot that has no year or can be read in two ways.
 ///
 /// # Errors
-/// It has no whole post, or far too many.
+/// It has no whole post or item, or far too many.
 pub fn read_near(pasted: &str, today: Option<Date>) -> Result<(Plan, Option<PlanCode>), Unreadable> {
     let text = unquoted(pasted);
     let mut answers: Vec<Vec<Post>> = Vec::new();
@@ -34,6 +37,7 @@ pub fn read_near(pasted: &str, today: Option<Date>) -> Result<(Plan, Option<Plan
     let mut left_over = LeftOver::new(&text);
     let mut is_open = false;
     let mut is_damaged = false;
+    let mut are_items_cut = false;
     while let Some(at) = reader.rest.find(['{', '"', '“', '”', '„', '\'', '[', ']']) {
         let here = reader.rest.get(at..).unwrap_or_default();
         // a mark's bracket doesn't end the list of posts
@@ -44,9 +48,18 @@ pub fn read_near(pasted: &str, today: Option<Date>) -> Result<(Plan, Option<Plan
         }
         reader.skipped.clear();
         if here.starts_with('{') {
-            if let Some(fields) = reader.object(0, &["posts", "plan"])
-                && let Some(post) = post(&fields)
-            {
+            let fields = reader.object(0, &["posts", "plan"]).unwrap_or_default();
+            if let Some(item) = Answered::of(&fields) {
+                if plan.items.len() >= ITEMS_MAX {
+                    return Err(Unreadable::TooLarge);
+                }
+                left_over.mark_read(here, reader.rest);
+                plan.items.push(item);
+                let next = marks::after_marks(reader.rest);
+                are_items_cut = !next.strip_prefix(',').unwrap_or(next).trim_start().starts_with(']');
+                continue;
+            }
+            if let Some(post) = post(&fields) {
                 if post.words().len() > 4 * POST_MAX || count >= 4 * POSTS_MAX {
                     return Err(Unreadable::TooLarge);
                 }
@@ -58,6 +71,7 @@ pub fn read_near(pasted: &str, today: Option<Date>) -> Result<(Plan, Option<Plan
             }
         } else if let Some((name, rest)) = key(here, true) {
             is_open |= name == "posts";
+            are_items_cut &= name != "posts";
             // outside a whole post
             is_damaged |= name == "slot" && !label(rest).0.starts_with("YYYY");
             reader.rest = rest;
@@ -75,9 +89,17 @@ pub fn read_near(pasted: &str, today: Option<Date>) -> Result<(Plan, Option<Plan
     let code = plan.code.as_deref().map(PlanCode::parse);
     let first = code.as_ref().and_then(|code| code.first_day).or(today);
     answers.into_iter().chain([posts]).for_each(|answer| plan.add(answer, first));
+    if are_items_cut {
+        // the rest of its note may have been an instruction or a correction
+        let last = plan.items.last().map(|item| item.note.clone());
+        plan.items.retain(|item| Some(&item.note) != last.as_ref());
+        is_damaged = true;
+    }
     plan.is_incomplete = is_open || is_damaged;
+    plan.quote_named_items();
     plan.add_headlines();
     match plan.posts.len() {
+        0 if !plan.items.is_empty() => Ok((Plan { left_over: left_over.into_lines(), ..plan }, code)),
         0 if is_damaged => Err(Unreadable::CutOff),
         0 if text.contains(HEADING.trim_start_matches("# ")) => Err(Unreadable::IsBrief),
         0 if is_open => Err(Unreadable::CutOff),
@@ -93,7 +115,7 @@ fn read_field<'a>(plan: &mut Plan, name: &str, reader: &mut Reader<'a>) -> Optio
     match name {
         "plan" => plan.code = Some(text.to_owned()),
         "writer" => text.clone_into(&mut plan.writer),
-        "posts" => return Some(reader.rest),
+        "posts" | "items" => return Some(reader.rest),
         "business" | "general" | "backdrops" | "poor" | "preferences" => {
             let value = reader.value(0, false);
             plan.remark(name, value.as_ref());
@@ -132,7 +154,11 @@ fn unquoted(pasted: &str) -> String {
 }
 
 /// Whether the post only tidies the owner's `own` words: it quotes them, and either keeps half of them or is mostly cut from them.
+/// An item's words are only material, so any post that quotes them may take their place.
 pub fn polishes(post: &Post, own: &Topic) -> bool {
+    if own.item.is_some() {
+        return post.quotes(&own.source.text);
+    }
     // a question or a lead-in isn't the owner's
     let lines = own.source.text.lines().filter(|line| *line != own.origin && !line.ends_with(':'));
     let theirs: HashSet<String> = lines.flat_map(stems).collect();

@@ -1,0 +1,234 @@
+//! What a correction of an item means for the texts of its posts.
+
+use std::collections::BTreeSet;
+
+use days::Meaning;
+use domain::days::Days;
+use domain::document::news::News;
+use facts::values::{follows, read};
+use jiff::civil::Date;
+use meaning::{Fact, Kind, Value};
+
+use super::{span, usual_end};
+
+/// Replaces the owner's sentences, and the prices, times and days that a correction changed. Where the new value isn't certain,
+/// the old one stays and is [outdated](Self::outdated_in). Applying it twice changes no more than once.
+#[derive(Debug)]
+pub struct Rewording {
+    /// The old and the new words: all of them, then each sentence.
+    passages: Vec<(String, String)>,
+    /// The values that the words have lost, each with the spelling of its successor.
+    values: Vec<(Value, Option<String>)>,
+    /// The first and last days that have moved, each with its successor.
+    moved: Vec<(Date, Option<Date>)>,
+    /// The days that a post may name now.
+    days: BTreeSet<Date>,
+    /// The words that a question was about, if its answer is another day than they name.
+    misnamed: Vec<String>,
+}
+
+enum Change {
+    Replaced(String),
+    Outdated,
+}
+
+fn is_same(one: &Value, other: &Value) -> bool {
+    one.kind() == other.kind() && follows(one, other) && follows(other, one)
+}
+
+fn spelling<'a>(text: &'a str, found: &Fact) -> &'a str {
+    text.get(found.span.clone()).unwrap_or_default()
+}
+
+/// Whether its words mean the same wherever they stand, as the "5" of "5–7 pm" doesn't.
+fn stands_alone(words: &str, value: &Value) -> bool {
+    !matches!(value.kind(), Kind::Number | Kind::Period)
+        && read(words, None).iter().any(|one| is_same(&one.value, value))
+}
+
+fn names(value: &Value, day: Date) -> bool {
+    match *value {
+        Value::Date { month, day: Some(number), ambiguous } => {
+            let own = (u32::from(day.month().unsigned_abs()), u32::from(day.day().unsigned_abs()));
+            own == (month, number) || (ambiguous && own == (number, month))
+        }
+        Value::Weekdays(days) => days == 1 << day.weekday().to_monday_zero_offset(),
+        _ => false,
+    }
+}
+
+/// The days that its posts may name. The usual week is none of them.
+fn told_days(news: &News) -> Days {
+    if !news.item.closed.is_empty() {
+        return span(&news.item.closed);
+    }
+    let is_named = |until: Date| read(&news.text, None).iter().any(|found| names(&found.value, until));
+    let is_told = |until: &Date| Some(*until) != usual_end(&news.text, &news.item) || is_named(*until);
+    Days { until: news.item.days.until.filter(is_told), ..news.item.days }
+}
+
+fn passages(old: &str, new: &str) -> Vec<(String, String)> {
+    let sentences = |text: &str| {
+        let all = meaning::sentences(text).into_iter().filter_map(|span| text.get(span));
+        Vec::from_iter(all.map(|sentence| sentence.trim().to_owned()))
+    };
+    let before = sentences(old);
+    let after = sentences(new);
+    let mut pairs = vec![(old.to_owned(), new.to_owned())];
+    if before.len() == after.len() {
+        pairs.extend(before.into_iter().zip(after));
+    }
+    pairs.retain(|(old, new)| old != new && old.contains(' '));
+    pairs
+}
+
+/// Values of one kind keep their order. If there are more or fewer now, or an old one is still there, none has a successor.
+fn lost_values(old: &str, new: &str) -> Vec<(Value, Option<String>)> {
+    let before = read(old, None);
+    let after = read(new, None);
+    let stays = |found: &Fact| after.iter().any(|other| is_same(&other.value, &found.value));
+    let mut lost = Vec::new();
+    for found in &before {
+        let is_like = |other: &&Fact| other.value.comparable(&found.value);
+        let olds: Vec<&Fact> = before.iter().filter(is_like).collect();
+        let news: Vec<&Fact> = after.iter().filter(is_like).collect();
+        if olds.len() != news.len() {
+            lost.extend((!stays(found)).then(|| (found.value.clone(), None)));
+            continue;
+        }
+        let changed = Vec::from_iter(olds.into_iter().zip(news).filter(|(old, new)| !is_same(&old.value, &new.value)));
+        let mut own = changed.iter().filter(|(old, _)| is_same(&old.value, &found.value)).map(|(_, new)| *new);
+        let Some(next) = own.next() else { continue };
+        let is_certain =
+            own.all(|other| is_same(&other.value, &next.value)) && !changed.iter().any(|(old, _)| stays(old));
+        let words = spelling(new, next);
+        lost.push((found.value.clone(), (is_certain && stands_alone(words, &next.value)).then(|| words.to_owned())));
+    }
+    lost
+}
+
+fn numbers(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|letter: char| !letter.is_ascii_digit()).filter(|digits| !digits.is_empty())
+}
+
+/// The unclear words of `old` whose weekday or day of the month is none of these `days`.
+fn misnamed(old: &News, days: &BTreeSet<Date>) -> Vec<String> {
+    let is_wrong = |words: &&str| {
+        let values = read(words, None);
+        let is_weekday = |found: &&Fact| matches!(found.value, Value::Weekdays(named) if named.is_power_of_two());
+        let has_wrong_weekday =
+            values.iter().filter(is_weekday).any(|found| !days.iter().any(|day| names(&found.value, *day)));
+        let is_day = |digits: &str| days.iter().any(|day| digits.parse() == Ok(day.day()));
+        has_wrong_weekday || (numbers(words).next().is_some() && !numbers(words).any(is_day))
+    };
+    let reading = days::read(&old.text, None, old.item.written);
+    let unclear = reading.mentions().iter().filter(|mention| matches!(mention.meaning, Meaning::Unclear(_)));
+    unclear.filter_map(|mention| old.text.get(mention.span.clone())).filter(is_wrong).map(str::to_owned).collect()
+}
+
+/// The words for the day `old`, for the day `new`. Another weekday or month is only known in English.
+fn respelled(words: &str, value: &Value, old: Date, new: Date) -> Option<String> {
+    let renamed = |words: &str, formats: [&str; 2]| {
+        let mut names = formats.into_iter().map(|format| [old, new].map(|day| day.strftime(format).to_string()));
+        let has = |name: &str| words.split(|letter: char| !letter.is_alphabetic()).any(|word| word == name);
+        names.find(|[old, _]| has(old)).map(|[old, new]| words.replacen(&old, &new, 1))
+    };
+    if value.kind() == Kind::Weekday {
+        return renamed(words, ["%A", "%a"]);
+    }
+    let words = if old.month() == new.month() { words.to_owned() } else { renamed(words, ["%B", "%b"])? };
+    let mut own = numbers(&words).filter(|digits| digits.parse() == Ok(old.day()));
+    let digits = own.next().filter(|_| own.next().is_none() && old.year() == new.year())?;
+    let (before, after) = words.split_once(digits).filter(|_| words.matches(digits).count() == 1)?;
+    let ending = |day: Date| match (day.day() / 10, day.day() % 10) {
+        (1, _) | (_, 0 | 4..) => "th",
+        (_, 1) => "st",
+        (_, 2) => "nd",
+        _ => "rd",
+    };
+    Some(match after.strip_prefix(ending(old)) {
+        Some(rest) => format!("{before}{}{}{rest}", new.day(), ending(new)),
+        None => format!("{before}{}{after}", new.day()),
+    })
+}
+
+impl Rewording {
+    pub fn new(old: &News, new: &News) -> Self {
+        let now = told_days(new);
+        let is_answered = old.item.question.is_some() && new.item.question.is_none();
+        let choices = old.item.question.iter().filter(|_| is_answered).flat_map(|question| question.choices.clone());
+        let mut moved = Vec::new();
+        for before in [told_days(old)].into_iter().chain(choices) {
+            // one day has no successor in a run of days
+            let is_one_day = |days: Days| days.from == days.until;
+            let successor = |day: Option<Date>| day.filter(|_| !is_one_day(before) || is_one_day(now));
+            let ends = [(before.from, now.from), (before.until, now.until)].into_iter().filter(|(old, new)| old != new);
+            moved.extend(ends.filter_map(|(old, new)| Some((old?, successor(new)))));
+        }
+        let days: BTreeSet<Date> =
+            [now.from, now.until].into_iter().flatten().chain(new.item.closed.iter().copied()).collect();
+        Self {
+            passages: passages(&old.text, &new.text),
+            values: lost_values(&old.text, &new.text),
+            misnamed: if is_answered && old.text == new.text { misnamed(old, &days) } else { Vec::new() },
+            moved,
+            days,
+        }
+    }
+
+    /// `None` if the value, which is spelled as `words`, is still right.
+    fn change(&self, value: &Value, words: &str) -> Option<Change> {
+        let moved =
+            self.moved.iter().find(|(old, new)| names(value, *old) && !new.is_some_and(|new| names(value, new)));
+        let is_a_new_day = self.days.iter().any(|day| names(value, *day));
+        let of_days = moved.filter(|_| !is_a_new_day).and_then(|(old, new)| respelled(words, value, *old, (*new)?));
+        let lost = self.values.iter().find(|(old, _)| is_same(old, value));
+        let of_words = lost.and_then(|(_, new)| new.clone()).filter(|_| stands_alone(words, value));
+        // the likelier days of a question may be the answer
+        let has_moved = moved.is_some_and(|(old, _)| !self.days.contains(old) || self.days.len() > 1);
+        of_days.or(of_words).map(Change::Replaced).or_else(|| (has_moved || lost.is_some()).then_some(Change::Outdated))
+    }
+
+    /// Rewords `text` with the `passages`, and its other parts value by value. Adds the words that stay though they are `outdated`.
+    fn apply(&self, text: &str, passages: &[(String, String)], outdated: &mut BTreeSet<String>) -> String {
+        if let Some(((old, new), rest)) = passages.split_first() {
+            // where the new words only add to the old ones, a text may have them already
+            let found = if new.contains(old.as_str()) && text.contains(new.as_str()) { new } else { old };
+            let continues = |(at, _): (usize, &str)| {
+                let after = text.get(at + found.len()..).unwrap_or_default();
+                let digits = after.strip_prefix(['.', ',']).filter(|rest| rest.starts_with(char::is_numeric));
+                found.ends_with(char::is_alphanumeric) && digits.unwrap_or(after).starts_with(char::is_alphanumeric)
+            };
+            if text.match_indices(found.as_str()).any(continues) {
+                return self.apply(text, rest, outdated);
+            }
+            return Vec::from_iter(text.split(found.as_str()).map(|part| self.apply(part, rest, outdated))).join(new);
+        }
+        let mut reworded = String::new();
+        let mut at = 0;
+        for found in read(text, None) {
+            let words = spelling(text, &found);
+            match (self.change(&found.value, words), text.get(at..found.span.start)) {
+                (Some(Change::Replaced(new)), Some(before)) => {
+                    reworded.extend([before, new.as_str()]);
+                    at = found.span.end;
+                }
+                (Some(_), _) => outdated.extend([words.to_owned()]),
+                (None, _) => {}
+            }
+        }
+        reworded + text.get(at..).unwrap_or_default()
+    }
+
+    pub fn applied_to(&self, text: &str) -> String {
+        self.apply(text, &self.passages, &mut BTreeSet::new())
+    }
+
+    /// The words of `text` that the correction makes wrong, and that stay when it is applied.
+    pub fn outdated_in(&self, text: &str) -> BTreeSet<String> {
+        let mut outdated = BTreeSet::new();
+        let reworded = self.apply(text, &self.passages, &mut outdated);
+        outdated.extend(self.misnamed.iter().filter(|words| reworded.contains(words.as_str())).cloned());
+        outdated
+    }
+}
