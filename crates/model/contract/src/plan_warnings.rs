@@ -65,6 +65,10 @@ pub enum Why {
     Contradiction {
         contradiction: Contradiction,
     },
+    /// Its item has an open question or was corrected, or it repeats an instruction. `reason` is in the user's language.
+    Note {
+        reason: String,
+    },
     /// A last look found it. `reason` is in the reader's words.
     Meaning {
         reason: String,

@@ -28,6 +28,7 @@ fn sentence(warning: &PlanWarning, texts: &'static Texts) -> String {
             ContradictionKind::Opposite => texts.facts.opposite().to_owned(),
             ContradictionKind::Avoid => texts.facts.avoided(&contradiction.found),
         },
+        Why::Note { reason } => reason.clone(),
         Why::Meaning { reason } => t.meaning(words, reason),
         Why::Picture { slide, reason, .. } => t.picture(slide + 1, reason),
     }

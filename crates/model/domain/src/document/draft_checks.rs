@@ -43,6 +43,8 @@ pub enum Finding {
     },
     /// A last look found fault with the file that shows this slide.
     Picture { picture: MediaId, slide: usize, reason: String, fix: PictureFix },
+    /// Its item was corrected, and these words couldn't follow.
+    Outdated { words: String },
     /// Its words had a last look.
     Read,
     /// So had its pictures.
@@ -87,6 +89,7 @@ impl Finding {
     fn texts(&self) -> Vec<&String> {
         match self {
             Self::Cause { words, .. } | Self::Unsourced { words } => vec![words],
+            Self::Outdated { words } => vec![words],
             Self::Meaning { words, reason, fix } => [words, reason].into_iter().chain(fix).collect(),
             Self::Picture { reason, .. } => vec![reason],
             Self::Read | Self::Seen => Vec::new(),
