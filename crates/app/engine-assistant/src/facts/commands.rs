@@ -76,6 +76,7 @@ async fn save_fact(call: &Call, command: SaveFact) -> Result<FactSaved, ApiError
         text,
         source: old.source,
         replaced: old.replaced,
+        item: old.item,
     };
     save(call, fact, base).await
 }

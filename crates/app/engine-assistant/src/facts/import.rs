@@ -39,7 +39,7 @@ async fn import_fact(call: &Call, ImportFact { persona, name, data, url }: Impor
     // a URL's query can hold a token, and titles appear in the audit log
     let name = source.split_once('?').filter(|_| kind == FactKind::Page).map_or(source.as_str(), |(name, _)| name);
     let title = shortened(if title.is_empty() { name } else { &title }, Fact::TITLE_MAX);
-    let new = Fact { persona: Some(persona), kind, title, text, source, replaced: Vec::new() };
+    let new = Fact { persona: Some(persona), kind, title, text, source, ..Fact::default() };
     crate::ai::website::save_added(call, persona, new).await
 }
 

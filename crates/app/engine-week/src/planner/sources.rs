@@ -81,7 +81,7 @@ fn postpone_contradicted(topics: &mut [Candidate], news: &CurrentNews, day: Date
         for Candidate { topic, first, .. } in &mut *topics {
             let text = format!("{}\n{}", topic.source.title, topic.source.text);
             if !reading.conflicts(&text, day).is_empty() {
-                *first = (*first).max(reading.news.until.tomorrow().ok());
+                *first = (*first).max(reading.news.item.days.until.and_then(|until| until.tomorrow().ok()));
             }
         }
     }

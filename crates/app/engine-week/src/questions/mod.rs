@@ -6,7 +6,7 @@ mod bank;
 mod commands;
 mod offers;
 mod reply;
-mod reply_chat;
+pub(crate) mod reply_chat;
 mod reply_end;
 mod reply_lines;
 mod sources;
@@ -98,7 +98,7 @@ impl Interview {
 
         let conversations = sources::conversations(call, persona).await?;
         let mut facts = engine_assistant::facts::stored(engine, persona).await?;
-        facts.retain(|fact| !answers.contains(&fact.id) && News::of(&fact.text.text).is_none());
+        facts.retain(|fact| !answers.contains(&fact.id) && News::of(&fact.text).is_none());
         let finding = blocking(move || {
             let products = sources::products(&passages, &facts, &answers);
             (sources::from_inbox(bank, &conversations, &products), sources::about_products(bank, &products))

@@ -135,8 +135,9 @@ pub(super) async fn refuse(
     let by_program = pending.mutation().is_ok_and(|mutation| mutation.is_by_program());
     #[cfg(feature = "planted")]
     let by_program = by_program || domain::planted::is(domain::planted::Planted::RefusedIsDropped);
-    // a teammate has added the same files, such as the cards of the same planned week, or the same calendar or photos
-    let is_shared = ["import_media", "add_event_calendar", "add_photo_group"].contains(&pending.name.as_str());
+    // a teammate has added the same files, such as the cards of the same planned week, or the same calendar, photos or items
+    let shared = ["import_media", "add_event_calendar", "add_photo_group", "add_fact", "add_instruction"];
+    let is_shared = shared.contains(&pending.name.as_str());
     let is_there = is_shared && matches!(serde_json::from_str(reject), Ok(Reject::Exists));
     let by_program = by_program || is_there;
     let id = pending.mid.to_string();

@@ -133,7 +133,7 @@ pub(super) fn fact(persona: PersonaId, proposed: &ProposedFact, name: &str) -> F
         title: if proposed.title.trim().is_empty() { name.to_owned() } else { proposed.title.clone() },
         text: proposed.text.trim().to_owned(),
         source: proposed.url.trim().to_owned(),
-        replaced: Vec::new(),
+        ..Fact::default()
     }
 }
 
