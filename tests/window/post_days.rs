@@ -24,7 +24,7 @@ fn a_post_that_says_tomorrow_is_asked_about_and_its_days_refuse_a_move() {
     let days = || stored()["draft"]["days"].take();
     let move_later = || {
         window.show("#/calendar", ".month .ev");
-        window.script("document.querySelector('.month .ev').focus()", &[]);
+        window.press(&["j"]);
         window.press(&[key::SHIFT, key::RIGHT]);
     };
 
