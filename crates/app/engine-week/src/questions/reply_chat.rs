@@ -1,5 +1,8 @@
 //! Finds the sender and the time that chat programs put before each message.
 
+use jiff::ToSpan as _;
+use jiff::civil::Date;
+
 use super::reply::number;
 
 /// Bytes of a sender's name, or of a time stamp.
@@ -8,6 +11,8 @@ const STAMP_MAX: usize = 45;
 const DATED_DIGITS: usize = 7;
 /// Somebody who writes again within this many minutes may still be giving the same answer.
 const FOLLOW_UP_MINUTES: u32 = 10;
+/// A stamp's day is looked for this many days back.
+const STAMP_DAYS_MAX: usize = 28;
 
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Header<'a> {
@@ -93,4 +98,55 @@ pub(super) fn headers(lines: &[String]) -> Vec<Option<Header<'_>>> {
     let form = opening.or(first_answer).and_then(|header| header.doubtful_form);
     let counts = |header: &Header<'_>| header.doubtful_form.is_none() || header.doubtful_form == form;
     found.into_iter().map(|header| header.filter(counts)).collect()
+}
+
+fn certain_header(line: &str) -> Option<Header<'_>> {
+    header(line.trim().trim_start_matches('\u{200e}')).filter(|header| header.doubtful_form.is_none())
+}
+
+/// The line without pairs of `mark` around words. With `keeps_words` false, the words go too.
+fn unmarked(line: &str, mark: char, keeps_words: bool) -> String {
+    let is_word = |letter: char| letter.is_alphanumeric() || letter == mark;
+    let mut plain = String::new();
+    let mut rest = line;
+    while let Some((before, from_mark)) = rest.split_once(mark) {
+        plain.push_str(before);
+        let opens = plain.chars().next_back().is_none_or(|letter| letter.is_whitespace() || "*_~(".contains(letter));
+        let is_pair =
+            |(words, after): &(&str, &str)| !words.is_empty() && words.trim() == *words && !after.starts_with(is_word);
+        rest = match from_mark.split_once(mark).filter(|pair| opens && is_pair(pair)) {
+            Some((words, after)) if keeps_words => {
+                plain.push_str(words);
+                after
+            }
+            Some((_, after)) => after.trim_start(),
+            None => {
+                plain.push(mark);
+                from_mark
+            }
+        };
+    }
+    plain + rest
+}
+
+/// The words of copied messages, without their stamps and senders, WhatsApp's `*bold*` and `_italic_`, and what is `~struck~` out.
+pub(crate) fn without_chat_marks(text: &str) -> String {
+    let words = |line: &str| {
+        let header = certain_header(line);
+        let said = header.map_or(line, |header| header.text.trim());
+        let plain = unmarked(&unmarked(&unmarked(said, '~', false), '*', true), '_', true);
+        (header.is_none() || !plain.is_empty()).then_some(plain)
+    };
+    Vec::from_iter(text.lines().filter_map(words)).join("\n").trim().to_owned()
+}
+
+/// The day of the first of the messages that were `pasted_on` a day, whichever way round its stamp has the month. By default, that day.
+pub(crate) fn day_sent(text: &str, pasted_on: Date) -> Date {
+    let day = text.lines().find_map(certain_header).map(|header| Sent::of(header.stamp).day).unwrap_or_default();
+    let numbers = Vec::from_iter(
+        day.split(|letter: char| !letter.is_ascii_digit()).filter_map(|digits| digits.parse::<i8>().ok()),
+    );
+    let is_it =
+        |day: &Date| numbers.starts_with(&[day.day(), day.month()]) || numbers.starts_with(&[day.month(), day.day()]);
+    pasted_on.series((-1).days()).take(STAMP_DAYS_MAX).find(is_it).unwrap_or(pasted_on)
 }

@@ -126,6 +126,19 @@ fn misnamed(old: &News, days: &BTreeSet<Date>) -> Vec<String> {
     unclear.filter_map(|mention| old.text.get(mention.span.clone())).filter(is_wrong).map(str::to_owned).collect()
 }
 
+/// The words of a text that count from its `day`, each with the first and the last day that they mean.
+fn relative_days(text: &str, day: Date) -> Vec<(&str, BTreeSet<Date>)> {
+    let reading = days::read(text, None, day);
+    let relative = reading.mentions().iter().filter(|mention| mention.is_relative);
+    let with_ends = relative.filter_map(|mention| match &mention.meaning {
+        Meaning::Days(period) => {
+            Some((text.get(mention.span.clone())?, period.from.into_iter().chain(period.until).collect()))
+        }
+        _ => None,
+    });
+    with_ends.collect()
+}
+
 /// The words for the day `old`, for the day `new`. Another weekday or month is only known in English.
 fn respelled(words: &str, value: &Value, old: Date, new: Date) -> Option<String> {
     let renamed = |words: &str, formats: [&str; 2]| {
@@ -224,11 +237,17 @@ impl Rewording {
         self.apply(text, &self.passages, &mut BTreeSet::new())
     }
 
-    /// The words of `text` that the correction makes wrong, and that stay when it is applied.
-    pub fn outdated_in(&self, text: &str) -> BTreeSet<String> {
+    /// The words of a `text` for this `day` that the correction makes wrong, and that stay when it is applied.
+    pub fn outdated_in(&self, text: &str, day: Date) -> BTreeSet<String> {
         let mut outdated = BTreeSet::new();
         let reworded = self.apply(text, &self.passages, &mut outdated);
         outdated.extend(self.misnamed.iter().filter(|words| reworded.contains(words.as_str())).cloned());
+        // "tomorrow" and "this Friday" name a day by the post's own
+        let is_gone = |end: &Date| !self.days.contains(end) && self.moved.iter().any(|(old, _)| old == end);
+        if relative_days(text, day).iter().any(|(_, ends)| ends.iter().any(is_gone)) {
+            let wrong = relative_days(&reworded, day).into_iter().filter(|(_, ends)| ends.is_disjoint(&self.days));
+            outdated.extend(wrong.map(|(words, _)| words.to_owned()));
+        }
         outdated
     }
 }

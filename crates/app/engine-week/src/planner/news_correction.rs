@@ -1,0 +1,256 @@
+//! Correcting an item corrects its posts, and adds none. A scheduled post that changes waits for a new sign-off.
+
+use std::collections::BTreeSet;
+
+use assistant::items::Rewording;
+use assistant::news::Reading;
+use assistant::shortened;
+use contract::ApiError;
+use contract::many::ChangePosts;
+use contract::week_plan::{DiscardPlannedDrafts, KeepPlannedDraft};
+use domain::days::Days;
+use domain::document::Write;
+use domain::document::draft_checks::Finding;
+use domain::document::fact::Fact;
+use domain::document::news::News;
+use domain::document::planned_draft::{Proposal, Topic};
+use domain::id::{DocumentId, PostId};
+use domain::mutation::PostsChange;
+use domain::post::{Draft, PostStatus};
+use domain::{Mutation, shown};
+use engine_cards::Reworded;
+use engine_core::dispatch::Call;
+use engine_core::engine::{History, Note};
+use jiff::civil::Date;
+
+use super::draft_own_words;
+use super::findings::Findings;
+use super::news_items::{Stored, fact_of};
+use super::news_reminder::{first_draft, is_reminder, reminder, reminder_day};
+use super::stored::{self, Entry};
+
+/// Characters of a sentence that a warning quotes.
+const QUOTED_MAX: usize = 200;
+
+/// What became of an item's posts.
+#[derive(Debug, Default)]
+pub(super) struct Followed {
+    pub corrected: Vec<PostId>,
+    pub stopped: Vec<PostId>,
+    /// Newest first.
+    pub undo: Vec<u64>,
+}
+
+impl Followed {
+    fn did(&mut self, undo: impl IntoIterator<Item = u64>) {
+        self.undo.splice(0..0, undo);
+    }
+
+    /// Makes a scheduled post a draft again.
+    pub(super) async fn stop(&mut self, call: &Call, post: PostId) -> Result<(), ApiError> {
+        match call.run(ChangePosts { posts: vec![post], change: PostsChange::Unschedule }).await {
+            Ok(changed) => {
+                self.stopped.extend(changed.changed);
+                self.did(changed.undo);
+            }
+            // it is being sent
+            Err(error) if error.reject.is_some() => {}
+            Err(error) => return Err(error),
+        }
+        Ok(())
+    }
+}
+
+/// Returns the other posts, and the undo.
+#[boxed::boxed]
+pub(super) async fn discard_untouched(call: &Call, posts: Vec<Entry>) -> Result<(Vec<Entry>, Option<u64>), ApiError> {
+    let (untouched, others): (Vec<Entry>, Vec<Entry>) = posts.into_iter().partition(Entry::is_untouched);
+    if untouched.is_empty() {
+        return Ok((others, None));
+    }
+    let posts = untouched.iter().map(|entry| entry.post.id).collect();
+    Ok((others, call.run(DiscardPlannedDrafts { posts }).await?.undo))
+}
+
+/// Stores the `new` news in place of the `old`, and has its posts follow.
+#[boxed::boxed]
+pub(super) async fn correct(call: &Call, old: &Stored, new: &News) -> Result<Followed, ApiError> {
+    let engine = &*call.engine;
+    let item = old.fact.id;
+    let mut posts = old.posts(engine).await?;
+    posts.retain(|entry| entry.post.status != PostStatus::Published);
+    if old.fact.text.item.is_none() {
+        // undoing an edit can't take a field away, so news of version 0.6 gets it first
+        let with_item =
+            Fact { text: old.news.text.clone(), item: Some(old.news.item.clone()), ..old.fact.text.clone() };
+        let write = Mutation::WriteDocument(Write::edit(item, &with_item, None));
+        engine.try_mutate(&write, Note { history: History::Unlisted, ..Note::default() }).await??;
+    }
+    // without a base, because merging two computers' dates word by word would mix them
+    let (_, saved) = engine.save_document(Some(item), &fact_of(engine, old.persona, new), None).await?;
+    let mut followed = Followed { undo: Vec::from_iter(saved), ..Followed::default() };
+    let correction = Correction { call, item, old: &old.news, new, rewording: Rewording::new(&old.news, new) };
+    for entry in &posts {
+        let result = if is_as_typed(entry) {
+            correction.draft_again(entry, &mut followed).await
+        } else {
+            correction.amend(entry, &mut followed).await
+        };
+        match result {
+            // one that is being sent mustn't keep the others from being corrected
+            Err(error) if error.reject.is_some() => tracing::warn!(code = ?error.code, "a post didn't follow its item"),
+            other => other?,
+        }
+    }
+    followed.stopped.dedup();
+    Ok(followed)
+}
+
+/// It is a draft in the owner's words, which at most was kept.
+fn is_as_typed(entry: &Entry) -> bool {
+    let mut entry = entry.clone();
+    entry.planned.kept = false;
+    entry.proposal.topic.is_own() && entry.is_unwritten()
+}
+
+/// A post's `own` days once its item's have changed. An end that was one of the item's moves with it.
+fn followed_days(own: Days, old: Days, new: Days) -> Days {
+    if old == new {
+        return own;
+    }
+    let moved = |day: Option<Date>| match day {
+        _ if day == old.until => new.until,
+        Some(_) if day == old.from => new.from.or(new.until),
+        _ => day,
+    };
+    let until = moved(own.until).into_iter().chain(new.until).min();
+    Days {
+        from: own.from.and_then(|from| moved(Some(from))).filter(|from| until.is_none_or(|until| *from <= until)),
+        until,
+    }
+}
+
+struct Correction<'a> {
+    call: &'a Call,
+    item: DocumentId,
+    old: &'a News,
+    new: &'a News,
+    rewording: Rewording,
+}
+
+impl Correction<'_> {
+    /// Replaces a draft in the owner's words, so that its card and its time suit the new ones.
+    #[boxed::boxed]
+    async fn draft_again(&self, entry: &Entry, followed: &mut Followed) -> Result<(), ApiError> {
+        let Self { call, item, old, new, rewording } = self;
+        let engine = &*call.engine;
+        let typed = &entry.proposal.topic.source.text;
+        let (text, outdated) = match typed.strip_suffix(&old.text).filter(|_| old.text != new.text) {
+            Some(lead_in) => (format!("{lead_in}{}", new.text), BTreeSet::new()),
+            None => (rewording.applied_to(typed), rewording.outdated_in(typed, entry.time.local.date())),
+        };
+        if text == *typed && old.item.days == new.item.days && old.item.closed == new.item.closed {
+            return Ok(());
+        }
+        let own = if is_reminder(typed, old) {
+            let eve = |news: &News| Reading::new(news.clone()).reminder_day();
+            let day = if eve(old) == eve(new) { eve(new) } else { reminder_day(engine, new) };
+            day.map(|day| reminder(engine, *item, new, text, day))
+        } else if text == *typed && entry.time.at > engine.now() && new.holds_on(entry.time.local.date()) {
+            return self.amend(entry, followed).await;
+        } else {
+            Some(first_draft(engine, *item, new, text))
+        };
+        followed.did(call.run(DiscardPlannedDrafts { posts: vec![entry.post.id] }).await?.undo);
+        let Some(own) = own else { return Ok(()) };
+        let drafts = draft_own_words(call, entry.persona, vec![own]).await?;
+        followed.did(drafts.undo);
+        for post in drafts.posts {
+            if entry.planned.kept {
+                followed.did(call.run(KeepPlannedDraft { post, kept: true }).await?.undo);
+            }
+            self.note(post, Vec::new(), &outdated, followed).await?;
+            followed.corrected.push(post);
+        }
+        Ok(())
+    }
+
+    /// Replaces what has changed in a post's texts and cards, and holds it for whatever can't be replaced.
+    #[boxed::boxed]
+    async fn amend(&self, entry: &Entry, followed: &mut Followed) -> Result<(), ApiError> {
+        let engine = &*self.call.engine;
+        let post = entry.post.id;
+        let day = entry.post.schedule.as_ref().unwrap_or(&entry.time).local.date();
+        let files = engine.file_texts(&entry.post.draft.images()).await?;
+        let texts = Vec::from_iter(shown::texts(&entry.post.draft, &files).into_iter().map(String::from));
+        let mut outdated: BTreeSet<String> =
+            texts.iter().flat_map(|text| self.rewording.outdated_in(text, day)).collect();
+        let is_wrong = |text: &&str| self.rewording.applied_to(text) != *text;
+        let wrong = texts.iter().flat_map(|text| text.lines().chain([text.as_str()])).find(is_wrong);
+        if let Some(wrong) = wrong
+            && let Err(error) = self.reword(entry, followed).await
+        {
+            tracing::warn!(code = ?error.code, "a post couldn't be reworded");
+            outdated.insert(wrong.chars().take(QUOTED_MAX).collect());
+        }
+
+        let days = followed_days(entry.post.draft.days, self.old.item.days, self.new.item.days);
+        let is_asked = self.new.item.question.is_some() && self.old.item.question.is_none();
+        if entry.post.schedule.is_some() && (!outdated.is_empty() || !days.contains(day) || is_asked) {
+            followed.stop(self.call, post).await?;
+        }
+        let carried = entry.findings().cloned().collect();
+        self.note(post, carried, &outdated, followed).await?;
+
+        let current = engine.live_post(post).await?;
+        let draft = Draft { days, title: self.title(&current.draft.title), ..current.draft.clone() };
+        let is_changed = draft != entry.post.draft;
+        if draft != current.draft {
+            let edit = Mutation::EditDraft { post, read: current.version, draft, since: None };
+            followed.did(engine.mutate(edit).await?.undo());
+        }
+        followed.corrected.extend(is_changed.then_some(post));
+        Ok(())
+    }
+
+    fn title(&self, old: &str) -> String {
+        let new = self.rewording.applied_to(old);
+        if new == old { new } else { shortened(&new, Draft::TITLE_MAX) }
+    }
+
+    #[boxed::boxed]
+    async fn reword(&self, entry: &Entry, followed: &mut Followed) -> Result<(), ApiError> {
+        let reword = |text: &str| self.rewording.applied_to(text);
+        let reworded = Reworded::new(self.call, entry.post.id, &reword).await?;
+        if !entry.is_edited() {
+            // as a proposal, it is no edit of the owner's
+            let mut proposal = entry.proposal.clone();
+            proposal.text = reworded.draft().base.words().chars().take(Proposal::TEXT_MAX).collect();
+            proposal.hash = Proposal::hash_of(reworded.draft());
+            proposal.topic.item = Some(self.item);
+            proposal.topic.source.title = self.title(&proposal.topic.source.title);
+            proposal.topic.source.text = reword(&proposal.topic.source.text).chars().take(Topic::TEXT_MAX).collect();
+            let mut planned = entry.planned.clone();
+            planned.proposals.push(proposal);
+            followed.did(entry.save(&self.call.engine, planned).await?);
+        }
+        followed.did(reworded.save(self.call).await?);
+        followed.stopped.extend(entry.post.schedule.is_some().then_some(entry.post.id));
+        Ok(())
+    }
+
+    /// Gives the post's present proposal the findings that are `carried` over, and one for each of the `outdated` words.
+    async fn note(
+        &self,
+        post: PostId,
+        mut carried: Vec<Finding>,
+        outdated: &BTreeSet<String>,
+        followed: &mut Followed,
+    ) -> Result<(), ApiError> {
+        let engine = &*self.call.engine;
+        let Some(entry) = stored::find(engine, post).await? else { return Ok(()) };
+        carried.extend(outdated.iter().map(|words| Finding::Outdated { words: words.clone() }));
+        followed.did(Findings::of(&entry).add(engine, carried).await?);
+        Ok(())
+    }
+}
