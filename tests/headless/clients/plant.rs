@@ -301,6 +301,13 @@ impl Gym {
                     { "text": "Try our rye. Our rye has caraway.", "support": ["Rye zenithproduct"] },
                 ] }).to_string() }),
             ),
+            ("add_note", json!({ "persona": gym, "text": "No zenithinstruction, please. zenithownernote" })),
+            (
+                "import_week_plan",
+                json!({ "persona": gym, "text": json!({ "items": [
+                    { "words": "No zenithinstruction, please.", "kind": "instruction" },
+                ] }).to_string() }),
+            ),
             ("copy_questions", json!({ "persona": gym })),
             ("answer_question", json!({ "persona": gym, "question": "story/slow", "text": "rye zenithanswer" })),
         ] {

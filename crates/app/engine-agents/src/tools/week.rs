@@ -127,6 +127,7 @@ async fn import(call: &Call, arguments: PlanArguments) -> Result<WeekReply, ApiE
     // without `undo`, which an agent can't use
     let content = json!({
         "added": imported.added,
+        "items": imported.items,
         "unchanged": imported.unchanged,
         "doubtful": imported.doubtful,
         "notes": imported.notes,

@@ -1,8 +1,11 @@
 //! The shop's facts. The class has become more expensive since its post was written, so Today and Approvals point that out.
 
+use domain::days::Days;
 use domain::document::Write;
 use domain::document::fact::{Fact, FactKind};
-use domain::document::news::News;
+use domain::document::instruction::Instruction;
+use domain::document::news::{Item, Kind, ReadBy};
+use domain::document::owner_note::OwnerNote;
 use domain::document::website::Website;
 use domain::document::website_reading::{UnreadPage, UnreadReason, WebsiteReading};
 use domain::id::DocumentId;
@@ -38,13 +41,16 @@ const UNREAD: [(Both, UnreadReason); 2] = [
 const NEWS_TITLE: Both = ["News", "Neuigkeit"];
 const NEWS: Both =
     ["Noor has joined us behind the counter. Come and say hello!", "Noor verstärkt uns an der Theke. Sagt gern Hallo!"];
+const REVIEW_TITLE: Both = ["Review", "Bewertung"];
+const REVIEW: Both = ["Jo wrote: “The best flat white in town!”", "Jo schreibt: „Der beste Flat White der Stadt!“"];
+const INSTRUCTION: Both = ["Keep the posts short, please.", "Bitte die Beiträge kurz halten."];
 
 impl Builder {
     pub(super) fn add_facts(&mut self) -> Result<(), Reject> {
         for ((kind, title, text), number) in FACTS.into_iter().zip(210_u8..) {
             let (title, text) = (self.text(title), self.text(text));
             let source = if kind == FactKind::File { title.clone() } else { String::new() };
-            let fact = Fact { persona: Some(Persona::Shop.id()), kind, title, text, source, replaced: Vec::new() };
+            let fact = Fact { persona: Some(Persona::Shop.id()), kind, title, text, source, ..Fact::default() };
             let write = Write::add(DocumentId::new(fixed(b'U', number)), &fact);
             self.history.step(plus(self.now, -DAY_S), Mutation::WriteDocument(write))?;
         }
@@ -66,12 +72,31 @@ impl Builder {
         self.add_news()
     }
 
+    /// One note, and the three items that a writer has read in it.
     fn add_news(&mut self) -> Result<(), Reject> {
-        let news = News { text: self.text(NEWS), written: self.day(-1), until: self.day(5) };
-        let title = self.text(NEWS_TITLE);
-        let fact = Fact { persona: Some(Persona::Shop.id()), title, text: news.marked(), ..Fact::default() };
-        let write = Write::add(DocumentId::new(fixed(b'U', 219)), &fact);
-        self.history.step(plus(self.now, -DAY_S), Mutation::WriteDocument(write))?;
+        let persona = Some(Persona::Shop.id());
+        let id = |number| DocumentId::new(fixed(b'U', number));
+        let note = id(216);
+        let written = self.day(-1);
+        let fact = |title: Both, text: Both, kind: Kind, days: Days| Fact {
+            persona,
+            title: self.text(title),
+            text: self.text(text),
+            item: Some(Item { note: Some(note), ..Item::new(kind, written, days, ReadBy::Writer) }),
+            ..Fact::default()
+        };
+        let typed = [NEWS, REVIEW, INSTRUCTION].map(|words| self.text(words)).join("\n");
+        let instruction =
+            Instruction { persona, text: self.text(INSTRUCTION), written, note: Some(note), ..Instruction::default() };
+        let writes = [
+            Write::add(note, &OwnerNote { persona, text: typed, written, is_read: true, left_over: String::new() }),
+            Write::add(id(217), &instruction),
+            Write::add(id(218), &fact(REVIEW_TITLE, REVIEW, Kind::Review, Days::ALL)),
+            Write::add(id(219), &fact(NEWS_TITLE, NEWS, Kind::News, Days { from: None, until: Some(self.day(5)) })),
+        ];
+        for write in writes {
+            self.history.step(plus(self.now, -DAY_S), Mutation::WriteDocument(write))?;
+        }
         Ok(())
     }
 }

@@ -23,6 +23,8 @@ use engine_core::dispatch::{Call, handler};
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 
+use super::news_import::unread_notes;
+use super::news_items::{instructions, source_of};
 use super::slots::Place;
 use super::stored::Entry;
 use super::{Planner, REST_S, check_accounts, format_name, persona_of, photos, slots};
@@ -55,14 +57,15 @@ async fn get_week_brief(call: &Call, command: GetWeekBrief) -> Result<WeekBrief,
         None => planner.places(&days, &candidates, may_go).await?,
     };
     places.truncate(if command.short { SHORT_SLOTS_MAX } else { SLOTS_MAX });
-    if places.is_empty() {
+    // notes are read even if the week is full
+    if places.is_empty() && (command.piece.is_some() || unread_notes(engine, persona).await?.is_empty()) {
         return Err(bad_request(engine.texts().week_plan.brief_no_slots()));
     }
     let mut week = planner.week(&places, candidates).await?.for_writer();
     if command.short {
         form::shorten(&mut week);
     }
-    if week.sources.is_empty() {
+    if week.sources.is_empty() && week.notes.is_empty() {
         return Err(bad_request(engine.texts().week_plan.brief_no_facts()));
     }
     let mut brief = WeekBrief::default();
@@ -129,6 +132,13 @@ impl Planner {
             Some(topic) => vec![Source::new(topic, week.today, (None, None))],
             None => self.sources(candidates, week.today, first).await?,
         };
+        if let Some(persona) = persona {
+            let current = instructions(engine, persona).await?.into_iter().map(|one| one.text);
+            week.instructions = current.filter(|instruction| !instruction.days.is_over(first)).collect();
+            if !week.is_piece {
+                week.notes = unread_notes(engine, persona).await?;
+            }
+        }
         for place in places {
             let idea = place.entry.as_ref().and_then(|entry| entry.proposal.topic.idea);
             let is_due = |source: &Source| self.piece.is_some() || (idea.is_some() && source.topic.idea == idea);
@@ -148,7 +158,9 @@ impl Planner {
         let stays = |entry: &&Entry| !is_replaced(entry) || (entry.proposal.topic.is_own() && self.piece.is_none());
         let others = || self.history.iter().filter(stays).filter(|entry| !unsent.contains(&entry.post.id));
         let is_dropped = |entry: &Entry| entry.post.deleted || (entry.is_open() && entry.time.at < engine.now());
-        for entry in others().filter(|entry| !is_dropped(entry)) {
+        // an item's untouched draft in the owner's words doesn't use the item up
+        let stands_in = |entry: &Entry| entry.proposal.topic.item.is_some() && entry.is_unwritten();
+        for entry in others().filter(|entry| !is_dropped(entry) && !stands_in(entry)) {
             let topics = entry.own_words().into_iter().chain([entry.proposal.topic.clone()]);
             // it may have been moved since it was planned
             let day = entry.post.schedule.as_ref().unwrap_or(&entry.time).local.date();
@@ -161,7 +173,8 @@ impl Planner {
             let has_its_words = |source: &Source| source.topic.source.text.contains(&topic.source.text);
             entry.is_discarded() && topic.is_own() && !week.sources.iter().any(has_its_words)
         };
-        week.used = lately.filter(|entry| !is_withdrawn(entry)).map(|entry| entry.proposal.topic.clone()).collect();
+        let used = lately.filter(|entry| !is_withdrawn(entry) && !stands_in(entry));
+        week.used = used.map(|entry| entry.proposal.topic.clone()).collect();
         let posts = voice::posts_of(engine, persona).await?;
         week.published = posts.into_iter().filter(|post| post.published).map(|post| post.text).collect();
         week.formats = self.decisions().await?;
@@ -188,7 +201,7 @@ impl Planner {
                 sources.push(Source::new(of_fact(fact), stored, (None, None)));
             }
             let in_time = news.0.into_iter().filter(|item| item.reading.news.holds_on(first));
-            sources.extend(in_time.map(|item| item.reading.source(item.title)));
+            sources.extend(in_time.map(source_of));
         }
         // an idea that has a draft is no candidate any more
         for entry in self.history.iter().filter(|entry| entry.is_untouched() && entry.proposal.topic.idea.is_some()) {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use assistant::week::looks::Remarks;
 use assistant::week::{Plan, Post, Week, assign, follow_up};
 use contract::ApiError;
+use contract::week_brief::WeekImported;
 use contract::week_plan::ShortContext;
 use engine_assistant::ai::conversation::Conversation;
 use engine_assistant::ai::model::Model;
@@ -12,11 +13,16 @@ use engine_core::blocking::blocking;
 
 use super::Planner;
 use super::brief::numbers;
+use super::news_import::store_items;
 use super::slots::Place;
 use super::steps::{CheckedPlan, check};
 
 /// Tokens of one post in an answer, with room to spare.
 const POST_TOKENS: u32 = 650;
+/// Bytes of notes whose items take as many tokens as a post.
+const NOTES_PER_POST: usize = 400;
+/// A brief has no room for more.
+const NOTE_BYTES_MAX: usize = 12_000;
 
 impl Planner {
     /// Asks for a post in each place, and once more for those that are missing or doubtful. `None` if the model isn't capable.
@@ -28,13 +34,15 @@ impl Planner {
         places: &[Place],
         short_context: &mut Option<ShortContext>,
     ) -> Result<Option<CheckedPlan>, ApiError> {
-        if week.sources.is_empty() {
+        if week.sources.is_empty() && week.notes.is_empty() {
             return Ok(None);
         }
-        let week = Arc::new(week);
+        let mut week = Arc::new(week);
         let shared = Arc::clone(&week);
         let brief = blocking(move || shared.brief()).await?;
-        let answer_tokens = POST_TOKENS.saturating_mul(u32::try_from(places.len() + 1).unwrap_or(u32::MAX));
+        let notes = week.notes.iter().map(|note| note.text.len()).sum::<usize>().min(NOTE_BYTES_MAX);
+        let size = places.len() + 1 + notes.div_ceil(NOTES_PER_POST);
+        let answer_tokens = POST_TOKENS.saturating_mul(u32::try_from(size).unwrap_or(u32::MAX));
         let mut conversation = match Conversation::prepare(&self.call.engine, model, brief, answer_tokens).await? {
             Ok(conversation) => conversation,
             Err(short) => {
@@ -46,10 +54,16 @@ impl Planner {
         let Some(answer) = conversation.first_answer(contact_sheet).await? else { return Ok(None) };
 
         let plan = read(answer).await?;
+        let mut stored = WeekImported::default();
+        if let Some(persona) = self.call.persona() {
+            let items = store_items(&self.call, persona, &plan.items, &mut stored).await?;
+            Arc::make_mut(&mut week).sources.extend(items.sources);
+        }
         let first = check(week, Remarks::of(&plan), in_places(plan.posts, places)).await?;
         let failed = first.failures();
         let has_mostly_failed = 2 * failed.len() > first.placed.len();
-        if first.placed.is_empty() || (model.local && has_mostly_failed) {
+        let is_empty = first.placed.is_empty() && stored.items.is_empty() && !places.is_empty();
+        if is_empty || (model.local && has_mostly_failed) {
             conversation.give_up();
             return Ok(None);
         }

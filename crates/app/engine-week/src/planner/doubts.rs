@@ -14,6 +14,7 @@ use engine_assistant::facts::confirmed::settles;
 use engine_assistant::facts::{fact_conflicts_on, without_news};
 use engine_core::engine::Engine;
 
+use super::news_items::reasons_to_wait;
 use super::stored::Entry;
 
 /// Nobody reads more. The others appear as these are settled.
@@ -40,6 +41,10 @@ impl Doubts {
         let mut warnings = draft.contradictions(found);
         warnings.extend(draft.problems(problems, &warnings));
         draft.add_readings(&mut warnings);
+        warnings.extend(draft.outdated(engine, &warnings));
+        let waits =
+            |reason: String| PlanWarning { why: Why::Note { reason }, words: None, fix: None, confirmed: false };
+        warnings.splice(0..0, reasons_to_wait(engine, entry, &draft.texts).await?.into_iter().map(waits));
         let mut hints = entry.proposal.warnings.clone();
         hints.retain(|hint| !entry.is_edited() || draft.shows(&hint.text));
         Ok(Self { unsourced: draft.unsourced(), warnings, hints })
@@ -54,6 +59,7 @@ impl Doubts {
         let problem = |warning: &PlanWarning| match &warning.why {
             Why::Check { problem, .. } => Some(problem.clone()),
             Why::Meaning { .. } | Why::Picture { .. } => Some(Problem::Invented { text: warning.words.clone()? }),
+            Why::Note { reason } => Some(Problem::Invented { text: warning.words.as_ref().unwrap_or(reason).clone() }),
             Why::Contradiction { .. } => None,
         };
         self.open().filter_map(problem).collect()
@@ -149,6 +155,21 @@ impl Current<'_> {
             why: Why::Check { cause: self.cause(&problem), problem },
         };
         distinct(open).into_iter().take(PROBLEMS_MAX).chain(distinct(confirmed)).map(warning).collect()
+    }
+
+    /// The words that couldn't follow a correction of its item, unless one of the `others` is about them.
+    fn outdated(&self, engine: &Engine, others: &[PlanWarning]) -> Vec<PlanWarning> {
+        let warning = |finding: &Finding| {
+            let Finding::Outdated { words } = finding else { return None };
+            let is_listed = others.iter().any(|other| other.words.as_ref() == Some(words));
+            (self.shows(words) && !is_listed).then(|| PlanWarning {
+                why: Why::Note { reason: engine.texts().questions.news_outdated(words) },
+                words: Some(words.clone()),
+                fix: None,
+                confirmed: self.is_confirmed(words),
+            })
+        };
+        self.entry.findings().filter_map(warning).collect()
     }
 
     /// Adds what a last look found. Sentences with the same reason are one mistake.

@@ -19,6 +19,7 @@ use engine_core::dispatch::{Call, handler};
 use jiff::Timestamp;
 use tokio::sync::Mutex;
 
+use super::news_import::unread_notes;
 use super::runs::{Cancellation, Progress, Run};
 use super::slots::{Place, Slot};
 use super::stored::{self, Entry};
@@ -91,7 +92,8 @@ impl Drafting<'_> {
         let mut places = planner.places(&days, &candidates, Entry::is_unwritten).await?;
         places.retain(|place| place.entry.is_some() || !command.write_only);
         places.truncate(brief::SLOTS_MAX);
-        if places.is_empty() {
+        // notes are read even if the week is full
+        if places.is_empty() && (command.write_only || unread_notes(engine, self.persona).await?.is_empty()) {
             return Ok(false);
         }
         let week = planner.week(&places, candidates).await?.for_writer();

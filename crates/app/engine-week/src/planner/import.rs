@@ -3,8 +3,10 @@
 use assistant::week::follow_up;
 use contract::ApiError;
 use contract::week_brief::{ImportWeekPlan, WeekImported};
+use engine_assistant::ai::bad_request;
 use engine_core::dispatch::{Call, handler};
 
+use super::news_import::store_items;
 use super::runs::Run;
 use super::steps::{self, Assigned};
 use super::{Planner, check_accounts, notes, persona_of, slots};
@@ -17,7 +19,7 @@ async fn import_week_plan(call: &Call, command: ImportWeekPlan) -> Result<WeekIm
 /// Its drafts get `label`.
 ///
 /// # Errors
-/// The answer has no whole post or is for another persona, or the workspace can't be read or written.
+/// The answer has no whole post or item or is for another persona, or the workspace can't be read or written.
 #[boxed::boxed]
 pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&str>) -> Result<WeekImported, ApiError> {
     let engine = &*call.engine;
@@ -35,11 +37,15 @@ pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&st
         planner.choose_piece(piece).await?;
     }
     let mut result = WeekImported::default();
+    let items = store_items(call, persona, &answer.plan.items, &mut result).await?;
+    if answer.plan.posts.is_empty() && !items.are_own {
+        return Err(bad_request(engine.texts().week_plan.answer_no_plan()));
+    }
     let Assigned { week, posts, missing } = steps::assign(&planner, &answer, &mut result).await?;
 
     let checked = steps::check(week, answer.remarks(), posts).await?;
     // without a code, only its quotations and its earlier drafts show whose plan it is
-    if answer.plan.code.is_none() && checked.quotes_no_source() && result.unchanged == 0 {
+    if answer.plan.code.is_none() && checked.quotes_no_source() && result.unchanged == 0 && !items.are_own {
         return Err(steps::for_other_persona(engine));
     }
     result.notes.extend(checked.left_out.iter().map(|post| notes::left_out(engine, post)));

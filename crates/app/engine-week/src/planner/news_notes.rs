@@ -133,7 +133,9 @@ async fn corrected(
     } else if !item.closed.is_empty() || !item.weekly.is_empty() {
         item.kind = Kind::Closure;
         item.days.from = item.days.from.into_iter().chain(item.closed.first().copied()).min();
-        item.days.until = item.days.until.max(item.closed.last().copied());
+        if item.weekly.is_empty() || item.days.until.is_some() {
+            item.days.until = item.days.until.max(item.closed.last().copied());
+        }
     }
     if item.kind == Kind::Review {
         item.days = Days::ALL;

@@ -11,7 +11,7 @@ use domain::Reject;
 use domain::days::Days;
 use domain::document::news::News;
 use domain::document::planned_draft::Format;
-use domain::id::{MediaId, PersonaId, PostId};
+use domain::id::{DocumentId, MediaId, PersonaId, PostId};
 use domain::image_cards::{Fields, Slide};
 use domain::post::{Card, Draft, Image};
 use engine_assistant::ai::writer::{Writer, Written};
@@ -75,6 +75,10 @@ pub struct OwnWords {
     pub urgent_until: Option<Date>,
     /// The days on which it is true. Those that its words name narrow them.
     pub days: Days,
+    /// The day from which words such as "tomorrow" are counted. By default, today.
+    pub written: Option<Date>,
+    /// The item that it tells of.
+    pub item: Option<DocumentId>,
     /// The model that suggested the text, if one did.
     pub model: String,
 }
@@ -108,7 +112,7 @@ pub async fn draft_own_words(call: &Call, persona: PersonaId, all: Vec<OwnWords>
             result.posts.push(post);
             continue;
         }
-        own.days = own.days.within(Named::in_text(&own.text, written).certain());
+        own.days = own.days.within(Named::in_text(&own.text, own.written.unwrap_or(written)).certain());
         let slot = planner.slot_for(&own, &mut free, &taken);
         let place = Place { slot: slot.ok_or(Reject::NotFound)?, entry: None };
         taken.push(place.slot.at);
@@ -137,13 +141,14 @@ pub(super) async fn give_accounts(call: &Call, persona: PersonaId) -> Result<(),
     }
     let (week, writer) = (planner.bare_week(planner.first_day()).await?, planner.writer().await?);
     let facts = engine_assistant::facts::stored(engine, persona).await?;
-    let news = Vec::from_iter(facts.iter().filter_map(|fact| News::of(&fact.text.text)));
+    let news = Vec::from_iter(facts.iter().filter_map(|fact| News::of(&fact.text)));
     for entry in waiting {
-        let Some(Topic { source, origin, reason, .. }) = entry.own_words() else { continue };
+        let Some(Topic { source, origin, reason, item, .. }) = entry.own_words() else { continue };
         let cards = engine_cards::cards_shown_by(engine, &entry.post.draft.images()).await?;
         let slide = cards.first().and_then(|found| found.card.text.slides.first());
+        let has_its_words = |news: &News| news.text == source.text || is_reminder_of(&source.text, news);
         // only an answer's card has a label, which is its lead-in
-        let kind = if news.iter().any(|news| news.text == source.text || is_reminder_of(&source.text, news)) {
+        let kind = if item.is_some() || news.iter().any(has_its_words) {
             OwnKind::News
         } else if slide.is_some_and(|slide| slide.fields.contains_key("label")) {
             OwnKind::Answer
@@ -163,11 +168,11 @@ pub(super) async fn give_accounts(call: &Call, persona: PersonaId) -> Result<(),
                 .copied()
                 .find(|format| entry.post.draft.labels.contains(format_name(engine, *format))),
             days: entry.post.draft.days,
+            item,
             model: entry.proposal.model.clone(),
             ..OwnWords::default()
         };
-        let on_card = slide.and_then(|slide| slide.photo);
-        planner.put_own(own, on_card, &entry.into(), &week, &writer).await?;
+        planner.put_own(own, &entry.into(), &week, &writer).await?;
     }
     Ok(())
 }
@@ -228,7 +233,7 @@ impl OwnWords {
         let source =
             Source { title, text: self.text.trim().chars().take(Topic::TEXT_MAX).collect(), link: link.clone() };
         let (origin, reason) = (shortened(&self.context, Draft::TITLE_MAX), shortened(&self.reason, REASON_MAX));
-        Topic { kind: TopicKind::Idea, source, origin, url: link, reason, ..Topic::default() }
+        Topic { kind: TopicKind::Idea, source, origin, url: link, reason, item: self.item, ..Topic::default() }
     }
 }
 

@@ -51,6 +51,7 @@ pub const UNRELATED: &str = "
     save_app_keys save_organisation_app set_up_backups turn_off_backups choose_backup_folder back_up_workspace
     set_country tick_holiday import_calendar refresh_calendar delete_calendar tick_event
     answer_question skip_question copy_questions import_answers save_news delete_news
+    add_note correct_item delete_note post_as_typed
     test_backup repair_workspace cancel_backup save_fact import_fact delete_fact save_audience delete_audience save_voice
     suggest_text cancel_model_job plan_week ask_assistant clear_assistant_chat dismiss_proposal choose_model
     connect_provider

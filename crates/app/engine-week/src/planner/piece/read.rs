@@ -112,6 +112,7 @@ pub(super) async fn keep(
         .find(|fact| fact.text.source == link && (was_fetched || fact.text.text == piece.text.trim()));
     let kind = if link.is_empty() { FactKind::Note } else { FactKind::Page };
     let replaced = earlier.as_ref().map(|earlier| earlier.text.replaced.clone()).unwrap_or_default();
-    let fact = Fact { persona: Some(persona), kind, title, text: piece.text.clone(), source: link, replaced };
+    let fact =
+        Fact { persona: Some(persona), kind, title, text: piece.text.clone(), source: link, replaced, item: None };
     engine_assistant::facts::commands::save(call, fact, earlier).await
 }

@@ -70,6 +70,7 @@ impl CheckedPlan {
             Some(own) => checked.topic = Topic { source: checked.topic.source, ..own },
             None => self.check_repeat(&place, &post, &mut checked),
         }
+        checked.topic.item = checked.topic.item.or_else(|| self.week.item_quoted_by(&post));
         check_limits(&self.week, &place, &post, &mut checked);
         self.placed.push(Placed { place, post, checked });
     }
