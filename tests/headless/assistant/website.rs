@@ -98,6 +98,7 @@ fn a_bakerys_site_becomes_a_persona_once_however_often_it_is_accepted() {
     let again = propose(program, &site)["proposal"].take();
     let fields = ["persona", "name", "logo", "slots", "accounts"].map(|field| &again[field]);
     assert_eq!(json!(fields), json!([persona, "The Harbour Bakery", null, [], []]));
+    assert_eq!(json!([proposal["guessed_name"], again["guessed_name"]]), json!(["Harbour Bakery", null]));
     accept(program, &again);
     assert_eq!(counts(program)[..4], stored[..4]);
     assert!(each(&ask(program, "list_facts", json!({})), "/text").concat().contains("between two stones"));

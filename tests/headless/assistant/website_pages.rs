@@ -78,6 +78,16 @@ fn a_reading_shows_the_hours_and_some_prices_that_it_found() {
 }
 
 #[test]
+fn a_reading_shows_no_price_whose_name_is_unclear() {
+    let (_folder, _, _, program) = ada::start();
+    let site = Site::empty();
+    let columns = "<table><tr><td>Seeded rye<br>Spelt loaf<br>Oat cake<td>£5.20<br>£4.50</table>";
+    site.put("/", 200, format!("{ABOUT}<h2>Bread</h2>{columns}"));
+    let found = read(&program, &site);
+    assert!(!each(&found["highlights"], "/text").concat().contains('£'), "{}", found["highlights"]);
+}
+
+#[test]
 fn reading_again_keeps_a_correction_and_says_what_changed() {
     let (_folder, _, _, program) = ada::start();
     let site = Site::empty();

@@ -46,14 +46,20 @@ pub(crate) fn hide_invisible(dom: &mut Dom) {
         let is_offscreen = node.style.get("position") == "absolute"
             && (node.style.get("clip").starts_with("rect")
                 || css::pixels(node.style.get("left")).is_some_and(|left| left <= -999.0));
-        let is_invisible = node.style.get("visibility") == "hidden"
-            && !(node.is_called(ANIMATED) || node.attributes.iter().any(|(name, _)| name.starts_with("data-")));
+        let is_invisible = node.style.get("visibility") == "hidden" && !is_animated(node);
         let is_struck = node.style.get("text-decoration").contains("line-through");
         let is_hidden = is_invisible || node.style.get("display") == "none";
         // some pages hide everything until they have loaded
         let is_page = is_most(dom, node) && dom.node(BODY).letters - node.letters < 100 && node.letters > 200;
         is_struck || is_offscreen || (is_hidden && !is_page && !can_be_opened(dom, at, node, &controlled))
     });
+}
+
+/// Whether a script will show it. Site builders give every element `data-` attributes, so one alone doesn't tell.
+fn is_animated(node: &Node) -> bool {
+    let is_set_inline = node.get("style").contains("visibility");
+    let mut data = node.attributes.iter().filter_map(|(name, _)| name.strip_prefix("data-"));
+    node.is_called(ANIMATED) || data.any(|name| is_set_inline || words::has(&words::spaced(name), ANIMATED))
 }
 
 fn is_most(dom: &Dom, node: &Node) -> bool {
@@ -160,6 +166,11 @@ fn is_furniture(dom: &Dom, at: usize, node: &Node) -> bool {
         "button" => !has_value() && !is_title(dom, at, node) && !is_thumbnail(dom, at, node),
         "a" => {
             is_button(node) && node.letters <= 40 && !has_value() && !is_title(dom, at, node) && !has_content(dom, at)
+        }
+        // a table that is folded up to one row shows what holds at the moment, such as today's hours
+        "table" if node.letters < 100 => {
+            dom.inside(at).filter(|node| node.name == "tr").count() == 1
+                && dom.inside(at).any(|node| node.has("aria-haspopup"))
         }
         "ul" | "div" | "p" => is_menu(dom, at, node) && !has_value() && !has_content(dom, at),
         _ => false,

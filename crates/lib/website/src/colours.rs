@@ -20,6 +20,8 @@ const CONFIRMING_SHARE: f32 = 0.25;
 const CONFIRMED_SCORE: f32 = 0.25;
 /// The most that links and a few details score. Such a colour is only the accent of a site with black buttons or bars.
 const ACCENT_MAX: f32 = 4.5;
+/// The most that one or two details score.
+const STRAY_MAX: f32 = 1.5;
 /// The darkest channel of a pale colour.
 const PALE_MIN: u8 = 140;
 /// Two colours whose channels differ by less, in sum, look the same.
@@ -97,8 +99,10 @@ impl Palette {
     }
 
     fn add(&mut self, value: Option<String>, purpose: Use) {
-        if let Some(colour) =
-            value.as_deref().and_then(parse).filter(|colour| is_colourful(*colour) || is_black(*colour))
+        if let Some(colour) = value
+            .as_deref()
+            .and_then(parse)
+            .filter(|colour| is_colourful(*colour) || is_black(*colour) || is_muted(*colour))
         {
             let count = self.0.entry((colour, purpose)).or_default();
             *count = if purpose >= Use::Primary { 1.0 } else { *count + 1.0 };
@@ -150,6 +154,13 @@ pub(crate) fn choose(pages: &[Page], declared: &[&str], logo: &[(Rgb, f32)]) -> 
     let is_logos = |colour: Rgb| logo.iter().any(|(own, _)| distance(*own, colour) < SAME_DISTANCE);
     let is_borrowed = |colour: Rgb| BORROWED.contains(&hex(colour)) && !is_logos(colour);
     scores.retain(|(colour, _)| !is_borrowed(*colour));
+    // a remark in red isn't the brand's, and neither is a theme's colour for links beside the owner's own for buttons or bars
+    let has_own = scores.iter().any(|(colour, _)| uses(pages, *colour).any(|purpose| purpose <= Use::Bar));
+    scores.retain(|(colour, score)| {
+        let is_only = |only: Use| uses(pages, *colour).all(|purpose| purpose == only);
+        let is_stray = (is_only(Use::Detail) && *score <= STRAY_MAX) || (is_only(Use::Link) && has_own);
+        !is_stray || in_logo(*colour) > 0.0
+    });
     let shown: Vec<Rgb> = scores.iter().map(|(colour, _)| *colour).collect();
     let top = scores.iter().map(|(_, score)| *score).fold(1.0, f32::max);
     let declared =
@@ -171,21 +182,30 @@ pub(crate) fn choose(pages: &[Page], declared: &[&str], logo: &[(Rgb, f32)]) -> 
     let is_top_in_logo = scores.first().is_some_and(|(colour, _)| in_logo(*colour) > 0.0);
     let rivals = scores.iter().filter(|(_, score)| !is_top_in_logo && *score >= best * CONFIRMED_SCORE);
     let confirmed = rivals.map(|(colour, _)| *colour).find(|colour| is_confirmed(*colour));
-    let black = match scores.first() {
-        None => black(pages, Use::Heading),
-        Some(_) if best <= ACCENT_MAX && !is_top_in_logo => black(pages, Use::Bar),
+    let plain = match scores.first() {
+        None => most_used(pages, Use::Bar, is_muted).or_else(|| most_used(pages, Use::Heading, is_black)),
+        Some(_) if best <= ACCENT_MAX && !is_top_in_logo => most_used(pages, Use::Bar, is_black),
         Some(_) => None,
     };
-    let main = confirmed.or(black);
-    let others = scores.into_iter().map(|(colour, _)| colour).filter(|colour| Some(*colour) != main);
+    let main = confirmed.or(plain);
+    let others = scores
+        .into_iter()
+        .map(|(colour, _)| colour)
+        .filter(|colour| main.is_none_or(|main| distance(main, *colour) >= SAME_DISTANCE));
     main.into_iter().chain(others).take(COLOURS_MAX).map(|colour| format!("#{}", hex(colour))).collect()
 }
 
-/// The black that the pages use most, for purposes that show at least as much as `least`.
-fn black(pages: &[Page], least: Use) -> Option<Rgb> {
+/// What the pages use a colour and its shades for.
+fn uses(pages: &[Page], colour: Rgb) -> impl Iterator<Item = Use> {
+    let all = pages.iter().flat_map(|page| page.palette.0.keys());
+    all.filter(move |(own, _)| is_colourful(*own) && is_shade(*own, colour)).map(|(_, purpose)| *purpose)
+}
+
+/// The colour of a kind that the pages use most, for purposes that show at least as much as `least`.
+fn most_used(pages: &[Page], least: Use, is_of_kind: fn(Rgb) -> bool) -> Option<Rgb> {
     let mut scores: BTreeMap<Rgb, f32> = BTreeMap::new();
     for ((colour, purpose), count) in pages.iter().flat_map(|page| &page.palette.0) {
-        if is_black(*colour) && *purpose <= least {
+        if is_of_kind(*colour) && *purpose <= least {
             *scores.entry(*colour).or_default() += purpose.weight() * count.sqrt();
         }
     }
@@ -194,6 +214,12 @@ fn black(pages: &[Page], least: Use) -> Option<Rgb> {
 
 fn is_black(colour: Rgb) -> bool {
     !is_colourful(colour) && colour.iter().all(|channel| *channel <= BLACK_MAX)
+}
+
+/// A dusty rose, a sage or a beige: hardly a colour, but no grey and no paper white either.
+fn is_muted(colour @ [red, green, blue]: Rgb) -> bool {
+    let low = red.min(green).min(blue);
+    !is_colourful(colour) && !is_black(colour) && red.max(green).max(blue) - low >= 20 && low < 215
 }
 
 /// The most used shade stands for the others, and comes first.

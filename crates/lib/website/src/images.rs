@@ -11,13 +11,11 @@ use crate::dom::{BODY, Dom, Node};
 use crate::links::{self, resolve};
 use crate::text::{self, Line};
 use crate::words::{self, DECORATION, NO_DESCRIPTION};
-use crate::{Page, credits, css, topics};
+use crate::{Page, credits, css, looks, topics};
 
 const IMAGES_MAX: usize = 60;
 /// The width that is asked for where a page offers several. A wide photo of this size still fills an upright card.
 pub(crate) const WIDTH: u32 = 2_048;
-/// A narrower copy is of no use for a card.
-const THUMBNAIL_WIDTH: u32 = 600;
 /// The turns that a likely drawing waits.
 const DRAWING_TURNS: usize = 4;
 const CONTEXT_MAX: usize = 300;
@@ -80,18 +78,20 @@ pub fn photos(pages: &[Page], style_sheets: &[(Url, String)]) -> Vec<Image> {
         let shortest = titles.iter().min_by_key(|title| title.len()).map_or("", |title| title);
         titles.iter().any(|title| !title.contains(shortest))
     };
+    // a site may show one photo in several sizes
+    let key = |url: &Url| looks::original(url).unwrap_or_else(|| url.clone());
     let mut titles: HashMap<Url, HashSet<String>> = HashMap::new();
     for image in all.iter().filter(|image| !image.context.is_empty()) {
-        titles.entry(image.url.clone()).or_default().extend(image.context.lines().next().map(str::to_lowercase));
+        titles.entry(key(&image.url)).or_default().extend(image.context.lines().next().map(str::to_lowercase));
     }
-    for image in all.iter_mut().filter(|image| titles.get(&image.url).is_some_and(disagree)) {
+    for image in all.iter_mut().filter(|image| titles.get(&key(&image.url)).is_some_and(disagree)) {
         (image.heading, image.context) = Default::default();
     }
     // of a photo's places, the one that says most about it is kept
     all.sort_by_key(|image| (image.context.is_empty(), image.alt.is_empty()));
-    let mut seen: HashSet<Url> = pages.iter().flat_map(|page| &page.logos).cloned().collect();
-    seen.extend(credits::of_others(pages));
-    all.retain(|image| seen.insert(image.url.clone()));
+    let mut seen: HashSet<Url> = pages.iter().flat_map(|page| &page.logos).map(key).collect();
+    seen.extend(credits::of_others(pages).into_iter().map(|url| key(&url)));
+    all.retain(|image| seen.insert(key(&image.url)));
     let mut spare: Vec<Image> = pages.iter().filter_map(|page| page.preview.clone()).collect();
     if let Some(home) = pages.first() {
         let backgrounds =
@@ -99,7 +99,7 @@ pub fn photos(pages: &[Page], style_sheets: &[(Url, String)]) -> Vec<Image> {
         let photos = backgrounds.filter(|url| is_jpeg_or_webp(url) && !is_decoration(url, "")).take(4);
         spare.extend(photos.map(|url| Image::bare(url, &home.url)));
     }
-    spare.retain(|image| seen.insert(image.url.clone()));
+    spare.retain(|image| seen.insert(key(&image.url)));
     [in_turns(all), spare].concat()
 }
 
@@ -238,7 +238,12 @@ pub(crate) fn source(dom: &Dom, at: usize, base: &Url) -> Option<Url> {
         let mut urls = candidates.filter_map(|link| resolve(&link.replace("{width}", &WIDTH.to_string()), Some(base)));
         let usable = urls.find(|url| links::extension(url) != "avif");
         // each script for loading images late has attributes of its own
-        let late = || in_attributes(node, base, |_| true).next();
+        let late = || {
+            let named = node.attributes.iter().filter(|(name, _)| name.starts_with("data-") && name.contains("src"));
+            let links = named.filter_map(|(_, value)| best_of_set(value)).filter(|link| link.contains('/'));
+            let mut urls = links.filter_map(|link| resolve(link, Some(base)));
+            in_attributes(node, base, |_| true).next().or_else(|| urls.find(|url| links::extension(url) != "avif"))
+        };
         match usable {
             Some(url) if is_decoration(&url, "") => late().or(Some(url)),
             Some(url) => Some(url),
@@ -250,7 +255,7 @@ pub(crate) fn source(dom: &Dom, at: usize, base: &Url) -> Option<Url> {
     let mut sources = sources.filter(|node| {
         node.name == "source" && !node.get("type").contains("avif") && Sheet::is_for_screen(node.get("media"))
     });
-    sources.find_map(file).or_else(|| file(dom.node(at))).map(full_size)
+    sources.find_map(file).or_else(|| file(dom.node(at)))
 }
 
 /// A thumbnail in a gallery links to its photo, or names it in an attribute.
@@ -274,7 +279,7 @@ pub(crate) fn background(node: &Node, base: &Url) -> Option<Url> {
     let lazy = BACKGROUNDS.iter().map(|name| node.get(name)).find(|value| value.contains(['.', '/']));
     let styled = Some(node.style.get("background-image")).filter(|link| *link != "none");
     let link = lazy.map(|value| css::urls(value).next().unwrap_or(value)).or(styled)?;
-    resolve(link, Some(base)).map(full_size)
+    resolve(link, Some(base))
 }
 
 /// The smallest candidate of a `srcset` that is wide enough, or else the largest. A URL may contain commas.
@@ -295,25 +300,6 @@ pub fn best_of_set(set: &str) -> Option<&str> {
     candidates.retain(|(_, url)| !url.ends_with(".avif"));
     let wide_enough = candidates.iter().filter(|(width, _)| *width >= WIDTH).min();
     wide_enough.or_else(|| candidates.iter().max()).map(|(_, url)| *url)
-}
-
-/// Site builders put a small or blurred copy into the page, and say in its URL where the photo is.
-fn full_size(mut url: Url) -> Url {
-    let path = url.path().to_owned();
-    if url.host_str() == Some("static.wixstatic.com")
-        && let Some((file, _)) = path.strip_prefix("/media/").and_then(|rest| rest.split_once("/v1/"))
-    {
-        url.set_path(&format!("/media/{file}/v1/fit/w_{WIDTH},h_{WIDTH}/{file}"));
-    } else if path.contains("/wp-content/uploads/")
-        && let Some((stem, extension)) = path.rsplit_once('.')
-        && let Some((original, size)) = stem.rsplit_once('-')
-        && let Some((Ok(width), Ok(_))) =
-            size.split_once('x').map(|(width, height)| (width.parse::<u32>(), height.parse::<u32>()))
-        && width < THUMBNAIL_WIDTH
-    {
-        url.set_path(&format!("{original}.{extension}"));
-    }
-    url
 }
 
 fn alt(dom: &Dom, at: usize, url: &Url) -> String {

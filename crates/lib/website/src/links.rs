@@ -90,14 +90,21 @@ pub fn is_same_site(one: &Url, other: &Url) -> bool {
     site(one) == site(other)
 }
 
+/// An image server may take the size and the crop after the file's name, as in `/rye.jpg/:/rs=w:640`.
+pub(crate) const AFTER_FILE: &str = "/:/";
+
+fn file_path(url: &Url) -> &str {
+    url.path().split_once(AFTER_FILE).map_or(url.path(), |(file, _)| file)
+}
+
 /// The last part of the path, decoded.
 pub fn file_name(url: &Url) -> String {
-    let last = url.path().rsplit('/').find(|part| !part.is_empty()).unwrap_or_default();
+    let last = file_path(url).rsplit('/').find(|part| !part.is_empty()).unwrap_or_default();
     feeds::one_line(&percent_decode_str(last).decode_utf8_lossy(), 100)
 }
 
 pub(crate) fn extension(url: &Url) -> String {
-    let last = url.path().rsplit('/').next().unwrap_or_default();
+    let last = file_path(url).rsplit('/').next().unwrap_or_default();
     last.rsplit_once('.').map(|(_, extension)| extension.to_ascii_lowercase()).unwrap_or_default()
 }
 
@@ -174,6 +181,7 @@ pub fn worth_reading(pages: &[Page], tried: &[Url]) -> Vec<Link> {
     });
     let links: Vec<&Link> =
         links.into_iter().map(|(link, _)| link).filter(|link| seen.insert(identity(&link.url))).collect();
+    let (continuations, links): (Vec<&Link>, Vec<&Link>) = links.into_iter().partition(|link| continues_list(link));
     let mut ranked: Vec<(usize, &Link)> = Vec::new();
     for group in links.chunk_by(|one, other| one.subject == other.subject) {
         // prices are often spread over several pages
@@ -187,7 +195,18 @@ pub fn worth_reading(pages: &[Page], tried: &[Url]) -> Vec<Link> {
         ranked.extend(group.iter().enumerate().map(|(place, link)| (turn(place, link), *link)));
     }
     ranked.sort_by_key(|(turn, _)| *turn);
-    ranked.into_iter().map(|(_, link)| link.clone()).collect()
+    ranked.into_iter().map(|(_, link)| link).chain(continuations).cloned().collect()
+}
+
+/// Whether it leads to a later page of a list, which has only more of the same.
+fn continues_list(link: &Link) -> bool {
+    link.text.parse::<u8>().is_ok()
+        || link.url.query_pairs().any(|(name, number)| name == "page" && number.parse::<u8>().is_ok())
+        || link
+            .url
+            .path()
+            .rsplit_once("/page/")
+            .is_some_and(|(_, number)| number.trim_end_matches('/').parse::<u8>().is_ok())
 }
 
 /// Where the site is on its host. Some hosts give each customer a folder, and some sites each language.

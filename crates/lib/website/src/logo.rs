@@ -117,7 +117,8 @@ pub(crate) fn leads_home(link: &Node, base: &Url) -> bool {
             .any(|home| links::identity(&home) == links::identity(&url))
     };
     match link.attribute("href") {
-        Some("#" | "#top" | "#home" | "#hero") => true,
+        Some("#") => !clutter::is_button(link) && !link.has("aria-haspopup"),
+        Some("#top" | "#home" | "#hero") => true,
         Some(target) if !target.contains('#') => base.join(target).is_ok_and(is_home),
         _ => false,
     }

@@ -173,6 +173,11 @@ impl Page {
         self.places.get(&link.url).copied().unwrap_or(Place::Content)
     }
 
+    /// Whether a script may draw what it lacks. A page of pictures, such as a photographed menu, is complete without text.
+    pub fn may_need_scripts(&self) -> bool {
+        self.has_scripts && self.photos.is_empty()
+    }
+
     /// Before what other pages have too was dropped.
     pub fn has_text(&self) -> bool {
         self.has_text || is_text(&self.text)
@@ -181,7 +186,10 @@ impl Page {
 
 fn is_text(text: &str) -> bool {
     // not every script has spaces between its words
-    text.split_whitespace().count() >= WORDS_MIN || text.chars().filter(|c| !c.is_ascii()).count() >= 3 * WORDS_MIN
+    text.split_whitespace().count() >= WORDS_MIN
+        || text.chars().filter(|c| !c.is_ascii()).count() >= 3 * WORDS_MIN
+        // a product's page may have only its name and its price
+        || text.split(['\n', '|']).skip(1).any(facts::read::is_price)
 }
 
 /// Returns the style sheets that the page links to or imports.

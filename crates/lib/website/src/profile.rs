@@ -90,10 +90,12 @@ pub fn pasted(text: &str) -> String {
     lines.filter(|line| !text::is_notice(line)).collect::<Vec<_>>().join("\n").trim().to_owned()
 }
 
-/// What a page's fact is called: its title without the site's name.
-pub fn title(page: &Page, home: &Page, name: &str) -> String {
-    let own =
-        parts(&page.title).into_iter().find(|part| !home.title.contains(part) && !part.eq_ignore_ascii_case(name));
+/// What a page's fact is called: its title without the site's name, or else its heading. The first page is the home page.
+pub fn title(page: &Page, pages: &[Page], name: &str) -> String {
+    let home = pages.first().unwrap_or(page);
+    let is_shared = pages.iter().any(|other| other.url != page.url && other.title == page.title);
+    let is_own = |part: &&str| !is_shared && !home.title.contains(part) && !part.eq_ignore_ascii_case(name);
+    let own = parts(&page.title).into_iter().find(is_own);
     let heading =
         Some(page.first_heading.as_str()).filter(|heading| *heading != home.first_heading && !heading.is_empty());
     match own.or(heading) {

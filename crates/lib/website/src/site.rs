@@ -12,6 +12,8 @@ use crate::{Page, colours, links, text};
 const USELESS: &str = "font awesome icon animate aos. normalize reset print lightbox fancybox magnific leaflet";
 /// In bytes. A shorter line says little about its language.
 const SENTENCE_MIN: usize = 60;
+/// The lines of a page whose language is looked at one by one.
+const SENTENCES_MAX: usize = 100;
 
 /// The style sheets that the pages link to or that the `loaded` ones import, the most useful first.
 pub fn style_sheets(pages: &[Page], loaded: &[(Url, String)]) -> Vec<Url> {
@@ -40,22 +42,29 @@ pub fn refine(pages: &mut Vec<Page>, style_sheets: &[(Url, String)], detect: &dy
     for page in pages.iter_mut().filter(|page| page.all_style_sheets.iter().any(|url| sheets.contains_key(url))) {
         *page = Page::styled(Arc::clone(&page.html), &page.url, &sheets);
     }
-    let languages = |page: &Page| {
-        let sentences: Vec<&str> =
-            page.text.lines().filter(|line| line.len() >= SENTENCE_MIN && !line.contains('|')).collect();
+    let Some(home) = pages.first() else { return };
+    let declared = links::primary(&home.language);
+    let detected = detect(&sentences(home).join("\n"));
+    pages.retain(|page| {
+        let own = links::primary(&page.language);
+        let sentences = sentences(page);
         let text = sentences.join("\n");
-        (links::primary(&page.language), detect(&text), text.len())
-    };
-    let Some((declared, detected, _)) = pages.first().map(languages) else { return };
-    // templates declare the wrong language, and a menu's dishes seem to be in another
-    pages.retain(|page| match (languages(page), &detected) {
-        ((own, Some(found), length), Some(detected)) => {
-            found == *detected || (own == declared && (length < 5 * SENTENCE_MIN || page.is_offer()))
-        }
-        ((own, ..), _) => own == declared || own.is_empty() || declared.is_empty() || Some(own) == detected,
+        let (Some(found), Some(detected)) = (detect(&text), &detected) else {
+            return own == declared || own.is_empty() || declared.is_empty() || Some(own) == detected;
+        };
+        let is_bilingual = || {
+            let same = sentences.iter().take(SENTENCES_MAX).filter(|line| detect(line).as_ref() == Some(detected));
+            same.map(|line| line.len()).sum::<usize>() * 4 >= text.len()
+        };
+        // templates declare the wrong language, and a menu's dishes seem to be in another
+        found == *detected || (own == declared && (text.len() < 5 * SENTENCE_MIN || page.is_offer() || is_bilingual()))
     });
     text::drop_repeats(&mut pages.iter_mut().map(|page| &mut page.sections).collect::<Vec<_>>());
     for page in pages {
         page.text = text::joined(&page.sections);
     }
+}
+
+fn sentences(page: &Page) -> Vec<&str> {
+    page.text.lines().filter(|line| line.len() >= SENTENCE_MIN && !line.contains('|')).collect()
 }

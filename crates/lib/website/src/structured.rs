@@ -195,6 +195,12 @@ fn is_business(object: &Value) -> bool {
 }
 
 fn price(amount: &str, currency: &str) -> String {
+    // programs write 99 as `99.0`, and 4.50 as `4.5`
+    let amount = match amount.split_once('.') {
+        Some((whole, "0")) => whole.to_owned(),
+        Some((_, tenths)) if tenths.len() == 1 => format!("{amount}0"),
+        _ => amount.to_owned(),
+    };
     match currency {
         _ if amount.is_empty() => String::new(),
         "USD" => format!("${amount}"),

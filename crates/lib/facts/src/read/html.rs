@@ -75,6 +75,7 @@ fn tag(writer: &mut Writer, name: &str, opens: bool) {
         "table" => writer.end_table(),
         "tr" => writer.end_row(),
         "td" | "th" if opens => writer.start_cell(),
+        "br" if writer.current.trim().is_empty() => writer.leave_line_empty(),
         "dt" if !opens => {}
         "dd" => writer.current.push('\t'),
         "h1" | "h2" | "h3" | "h4" | "h5" | "h6" if opens => {

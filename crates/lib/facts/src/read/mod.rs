@@ -12,6 +12,7 @@ mod writer;
 pub use self::html::{Page, article, page};
 pub use self::pdf::{pages as pdf_pages, without_metadata as pdf_without_metadata};
 pub use self::recognised::text as recognised;
+use crate::prices::{self, Form};
 
 /// Stands for characters that couldn't be read.
 pub const LOST: char = char::REPLACEMENT_CHARACTER;
@@ -43,6 +44,11 @@ impl Contents {
         let is_readable = if self.scans.is_empty() { char::is_alphanumeric } else { char::is_alphabetic };
         if text.contains(is_readable) { Ok(text.trim_matches('\n').to_owned()) } else { Err(Unreadable::NoText) }
     }
+}
+
+/// Whether a line is only a price, such as `EUR 48`, `6.50` or `Price: from £25`.
+pub fn is_price(line: &str) -> bool {
+    prices::of_cell(line) > Some(Form::Bare)
 }
 
 /// How much text there is.

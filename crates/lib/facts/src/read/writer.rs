@@ -1,7 +1,6 @@
 //! Collects the paragraphs and tables of a page or a Word file as lines.
 
-use super::{one_line, table_row};
-use crate::prices::{self, Form};
+use super::{is_price, one_line, table_row};
 use crate::words::has_digit;
 
 /// Tables that are nested deeper are read as paragraphs.
@@ -29,6 +28,14 @@ impl Writer {
         }
     }
 
+    /// In a cell, an empty line keeps the next ones level with those of the cell beside it.
+    pub fn leave_line_empty(&mut self) {
+        self.current.clear();
+        if self.tables.last().is_some_and(|starts| !starts.is_empty()) {
+            self.lines.push(String::new());
+        }
+    }
+
     pub fn start_box(&mut self) {
         self.boxes.push(self.lines.len());
     }
@@ -46,7 +53,7 @@ impl Writer {
         if let [above @ .., heading] = &*card
             && above.len() < CELL_LINES_MAX
             && heading.starts_with("# ")
-            && above.iter().any(|line| prices::of_cell(line.trim_start_matches("# ")) > Some(Form::Bare))
+            && above.iter().any(|line| is_price(line.trim_start_matches("# ")))
             && above.iter().all(|line| !line.starts_with("# ") || has_digit(line))
         {
             card.rotate_right(1);
@@ -82,7 +89,7 @@ impl Writer {
         let starts = self.tables.last_mut().map(std::mem::take).unwrap_or_default();
         let mut cells: Vec<Vec<String>> = starts.into_iter().rev().map(|start| self.lines.split_off(start)).collect();
         cells.reverse();
-        self.lines.extend(row(&cells));
+        self.lines.extend(row(cells));
     }
 
     pub fn finish(mut self) -> String {
@@ -96,26 +103,61 @@ impl Writer {
 }
 
 /// The lines of a table's row, from the lines of its cells.
-fn row(cells: &[Vec<String>]) -> Vec<String> {
-    let filled = || cells.iter().filter(|cell| !cell.is_empty());
-    let height = filled().map(Vec::len).max().unwrap_or(0);
-    let plain = |line: &String| line.trim_start_matches("# ").to_owned();
-    let is_value = |line: &String| has_digit(line) && line.chars().filter(|c| c.is_alphabetic()).count() <= 6;
+fn row(mut cells: Vec<Vec<String>>) -> Vec<String> {
+    for cell in &mut cells {
+        while cell.pop_if(|line| line.is_empty()).is_some() {}
+    }
+    let as_shown = side_by_side(&cells);
+    // a table inside a cell has empty lines around it
+    if !cells.iter().flatten().any(|line| line.contains(" | ")) {
+        cells.iter_mut().for_each(|cell| cell.retain(|line| !line.is_empty()));
+    }
     let holds_layout = |cell: &Vec<String>| {
         cell.len() > CELL_LINES_MAX
             || cell.iter().any(|line| line.contains(" | "))
             || cell.iter().filter(|line| line.ends_with(|c: char| c.is_ascii_digit() || c == '€')).count() > 1
     };
-    if filled().count() < 2 {
-        cells.concat()
-    } else if filled().all(|cell| cell.len() == height) && filled().any(|cell| cell.iter().all(is_value)) {
-        // the names are in one cell, and their prices in the next
-        let line = |at| cells.iter().map(|cell| cell.get(at).map(plain).unwrap_or_default()).collect::<Vec<_>>();
-        (0..height).map(|at| table_row(&line(at))).collect()
-    } else if filled().any(holds_layout) {
+    let filled: Vec<&Vec<String>> = cells.iter().filter(|cell| !cell.is_empty()).collect();
+    if let Some(lines) = as_shown.or_else(|| side_by_side(&cells)) {
+        lines
+    } else if let [names, values] = *filled
+        && values.len() > 1
+        && names.len() > 2
+        && is_column_of_values(values)
+    {
+        // nothing tells which value is whose
+        let apart = ["---".to_owned()];
+        [names.as_slice(), &apart, values.as_slice(), &apart].concat()
+    } else if filled.len() < 2 || filled.into_iter().any(holds_layout) {
         cells.concat()
     } else {
-        let joined = |cell: &Vec<String>| cell.iter().map(plain).collect::<Vec<_>>().join(" – ");
+        let joined = |cell: &Vec<String>| cell.iter().map(|line| plain(line)).collect::<Vec<_>>().join(" – ");
         vec![table_row(&cells.iter().map(joined).collect::<Vec<_>>())]
     }
+}
+
+/// One row for each line, if the names are in one cell and as many lines of values in another.
+fn side_by_side(cells: &[Vec<String>]) -> Option<Vec<String>> {
+    let filled = || cells.iter().filter(|cell| !cell.is_empty());
+    let first = filled().next()?;
+    let is_level = filled().count() > 1 && filled().all(|cell| cell.len() == first.len());
+    let line = |at: usize| {
+        let row: Vec<String> =
+            cells.iter().map(|cell| cell.get(at).map_or("", |line| plain(line)).to_owned()).collect();
+        match row.iter().filter(|cell| !cell.is_empty()).count() {
+            // a title may stand alone, but a value without a name shows that the cells aren't level
+            0 | 1 => first.get(at).filter(|title| plain(title) == row.concat()).cloned(),
+            _ => Some(table_row(&row)),
+        }
+    };
+    (is_level && filled().any(|cell| is_column_of_values(cell))).then(|| (0..first.len()).map(line).collect())?
+}
+
+fn is_column_of_values(cell: &[String]) -> bool {
+    let is_value = |line: &String| has_digit(line) && line.chars().filter(|c| c.is_alphabetic()).count() <= 6;
+    cell.iter().all(|line| line.is_empty() || is_value(line))
+}
+
+fn plain(line: &str) -> &str {
+    line.trim_start_matches("# ")
 }

@@ -202,6 +202,13 @@ fn a_page_keeps_names_with_values_in_cells_and_inline_elements() {
 }
 
 #[test]
+fn a_cell_of_prices_is_paired_with_the_names_that_are_level_with_them_or_with_none() {
+    let read = |prices: &str| page(&format!("<table><tr><td>Drinks<br>Tea<br>Cocoa<td>{prices}</table>")).text;
+    assert_eq!(read("<br>2.50<br>3.50<br><br>"), "Drinks\nTea | 2.50\nCocoa | 3.50");
+    assert_eq!(read("2.50<br>3.50"), "Drinks\nTea\nCocoa\n---\n2.50\n3.50\n---");
+}
+
+#[test]
 fn a_price_above_a_card_s_heading_belongs_to_that_card() {
     let card = |price: u8, name: &str| {
         format!("<div><div>€{price} / night</div><div><h3>{name}</h3><p>With a view.</div></div>")

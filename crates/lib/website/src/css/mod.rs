@@ -11,6 +11,7 @@ use std::rc::Rc;
 use url::Url;
 
 use self::selector::{Budget, Key, Selector};
+use self::sheet::Rule;
 pub(crate) use self::sheet::Sheet;
 use crate::dom::Dom;
 
@@ -59,14 +60,16 @@ pub(crate) fn apply(dom: &mut Dom, sheets: &[&Sheet], base: &Url) {
         [Key::Any, Key::Tag(&node.name), Key::Id(node.get("id"))].into_iter().chain(node.classes().map(Key::Class))
     };
     let used: HashSet<Key<'_>> = dom.elements().flat_map(|(at, _)| keys(at)).collect();
-    type Entry<'a> = (usize, &'a Selector, &'a [Rc<Declaration>]);
+    type Entry<'a> = (usize, &'a Selector, &'a Rule);
     let mut index: HashMap<Key<'_>, Vec<Entry<'_>>> = HashMap::new();
     for (order, rule) in sheets.iter().flat_map(|sheet| &sheet.rules).enumerate() {
         for selector in rule.selectors.iter().filter(|selector| selector.needs().all(|key| used.contains(&key))) {
-            index.entry(selector.key()).or_default().push((order, selector, &rule.declarations));
+            index.entry(selector.key()).or_default().push((order, selector, rule));
         }
     }
     let mut budget = Budget(STEPS_MIN + STEPS_PER_NODE * dom.len());
+    // a widget may set hundreds of variables, which mustn't use up the steps for what is hidden
+    let mut variable_budget = Budget(budget.0);
     let mut styles = Vec::new();
     for (at, node) in dom.elements() {
         let mut matched: Vec<Entry<'_>> = Vec::new();
@@ -74,13 +77,20 @@ pub(crate) fn apply(dom: &mut Dom, sheets: &[&Sheet], base: &Url) {
             if !budget.spend(1) {
                 break;
             }
-            if entry.1.matches(dom, at, &mut budget) && budget.spend(entry.2.len() * STEPS_PER_DECLARATION) {
+            if entry.1.matches(dom, at, &mut budget) && budget.spend(entry.2.declarations.len() * STEPS_PER_DECLARATION)
+            {
                 matched.push(*entry);
             }
         }
         matched.sort_by_key(|(order, selector, _)| (selector.specificity, *order));
-        let (mut style, inline) = (Style::default(), sheet::inline(node.get("style"), base));
-        matched.into_iter().flat_map(|(.., declarations)| declarations).chain(&inline).for_each(|one| style.set(one));
+        let mut style = Style::default();
+        for (.., rule) in matched {
+            rule.declarations.iter().for_each(|one| style.set(one));
+            if variable_budget.spend(rule.variables.len() * STEPS_PER_DECLARATION) {
+                rule.variables.iter().for_each(|one| style.set(one));
+            }
+        }
+        sheet::inline(node.get("style"), base).iter().for_each(|one| style.set(one));
         styles.push((at, style));
     }
     for (at, style) in styles {

@@ -52,6 +52,7 @@ const KEPT: &[&str] = &[
 pub(super) struct Rule {
     pub selectors: Vec<Selector>,
     pub declarations: Vec<Rc<Declaration>>,
+    pub variables: Vec<Rc<Declaration>>,
 }
 
 impl Rule {
@@ -62,7 +63,7 @@ impl Rule {
             .filter_map(|(selector, _)| selector.strip_suffix(":before").or_else(|| selector.strip_suffix(":after")));
         let selectors = owners.flat_map(|owner| Selector::list(owner.trim_end_matches(':'))).collect();
         let backdrop = Declaration { name: BACKDROP.into(), value: image.value.clone(), is_important: false };
-        Some(Self { selectors, declarations: vec![Rc::new(backdrop)] })
+        Some(Self { selectors, declarations: vec![Rc::new(backdrop)], variables: Vec::new() })
     }
 }
 
@@ -91,7 +92,9 @@ impl Sheet {
                         && !declarations.is_empty()
                     {
                         sheet.rules.extend(Rule::for_backdrop(selectors, &declarations));
-                        sheet.rules.push(Rule { selectors: Selector::list(selectors), declarations });
+                        let (variables, declarations) =
+                            declarations.into_iter().partition(|one| one.name.starts_with("--"));
+                        sheet.rules.push(Rule { selectors: Selector::list(selectors), declarations, variables });
                     }
                 }
                 (_, None) => {

@@ -214,6 +214,20 @@ impl Evidence {
         self.statements(name) == 0 && offered.any(|whole| letters(whole).contains(&own) && self.is_stated(whole))
     }
 
+    /// It only follows the name in what the site calls itself, as a town or a slogan does, and no place puts it first.
+    fn is_addition(&self, name: &str) -> bool {
+        let own = letters(name);
+        // a part comes with what precedes its comma
+        let leads = |source: &Source| source.names.iter().take(2).any(|first| letters(first) == own);
+        let follows = |source: &Source| {
+            matches!(source.place, Place::StructuredData | Place::SiteName)
+                && source.names.first().is_some_and(|first| is_name(first) && !letters(first).contains(&own))
+                && source.names.iter().any(|part| letters(part) == own)
+        };
+        self.sources.iter().any(follows)
+            && !self.sources.iter().any(|source| source.place != Place::AllTitles && leads(source))
+    }
+
     fn score(&self, name: &str) -> f32 {
         let own = letters(name);
         let voters: Vec<Place> =
@@ -231,6 +245,7 @@ impl Evidence {
         let is_confirmed = is_in_address || mentions > 1 || voters.iter().any(|place| place.names_the_site());
         let is_page_name = self.menu.contains(&own) && !is_confirmed;
         let is_domain = domain_label(name).is_some();
+        let is_addition = self.is_addition(name) && !is_in_address;
         let is_only_a_title = voters.iter().all(|place| matches!(place, Place::Title | Place::Opening))
             && self.sources.iter().any(|source| source.place == Place::Title && source.text == own);
         let is_repeated = is_confirmed || mentions > 0 || self.is_title_shared;
@@ -243,7 +258,7 @@ impl Evidence {
         let adjustments = [
             (is_in_address, ADDRESS),
             (is_lone_title, -LONE_TITLE),
-            (is_page_name || is_domain || own == self.town, -NOT_A_NAME),
+            (is_page_name || is_domain || is_addition || own == self.town, -NOT_A_NAME),
         ];
         let adjustment: f32 = adjustments.into_iter().filter(|(holds, _)| *holds).map(|(_, points)| points).sum();
         let excess = if self.is_stated(name) { 0 } else { words.saturating_sub(WORDS_MAX) };

@@ -1,10 +1,11 @@
 //! Makes each box read on its own: it has a heading, and that comes first.
 
 use std::collections::{HashMap, HashSet};
+use std::iter::successors;
 
 use super::sections::scopes;
 use super::{Kind, Line, UNMARKED, boxes, values, within};
-use crate::dom::{BODY, Dom};
+use crate::dom::{BODY, Dom, Node};
 use crate::{clutter, links, words};
 
 /// The most lines above a box's heading.
@@ -14,13 +15,16 @@ const HEADING_MAX: usize = 120;
 /// The most words of a label that names one of several ways.
 const WAY_WORDS: usize = 2;
 const WAYS_MAX: usize = 4;
+/// The most empty elements between two boxes of a list.
+const SPACERS_MAX: usize = 2;
 const PAGE_HEADERS: &str = "top_bar topbar navbar masthead site_header announcement_bar";
 
 /// Goes by the looks: many titles aren't marked up as headings, and many headings are prices or paragraphs.
 pub(super) fn find_headings(dom: &Dom, lines: &mut [Line]) {
     for line in lines.iter_mut().filter(|line| line.is_heading()) {
         let is_sentence = !line.is_short() && line.text.ends_with('.');
-        let is_value = line.is_value() && !line.text.starts_with(char::is_alphabetic);
+        let is_price = facts::read::is_price(&line.text) && !line.text.contains(':');
+        let is_value = is_price || (line.is_value() && !line.text.starts_with(char::is_alphabetic));
         // a footer's hours or address
         let is_detail =
             clutter::has_value(&line.text) && dom.upwards(line.at).any(|(at, node)| clutter::is_footer(dom, at, node));
@@ -127,16 +131,17 @@ fn is_unmarked_heading(dom: &Dom, lines: &[Line], place: usize) -> bool {
     }
 }
 
-/// Whether a box, or a wrapper that holds nothing else, has a neighbour of its kind.
+/// Whether a box, or a wrapper that holds nothing else, has a neighbour of its kind. A rule or a spacer may be between them.
 pub(super) fn has_twin(dom: &Dom, at: usize) -> bool {
     let letters = dom.node(at).letters;
     dom.upwards(at).take_while(|(_, node)| node.letters == letters).any(|(_, node)| {
-        let next =
-            dom.within(node.end..node.end + 3).find(|(_, next)| !next.name.is_empty() && next.parent == node.parent);
-        let mut neighbours = node.previous.into_iter().chain(next.map(|(at, _)| at)).map(|at| dom.node(at));
-        neighbours.any(|other| {
-            other.letters > 0 && other.name == node.name && other.classes().next() == node.classes().next()
-        })
+        let before = successors(node.previous, |at| dom.node(*at).previous).map(|at| dom.node(at));
+        let after = successors(Some(dom.node(node.end)), |next| Some(dom.node(next.end)));
+        let mut after = after.take(2 * SPACERS_MAX + 2).take_while(|next| next.parent == node.parent);
+        let neighbours =
+            [before.take(SPACERS_MAX + 1).find(|other| other.letters > 0), after.find(|other| other.letters > 0)];
+        let is_alike = |other: &Node| other.name == node.name && other.classes().next() == node.classes().next();
+        !node.name.is_empty() && neighbours.into_iter().flatten().any(is_alike)
     })
 }
 

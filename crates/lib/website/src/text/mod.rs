@@ -5,6 +5,7 @@
 //! and `---` before lines that don't belong to the heading above them.
 
 mod boxes;
+mod items;
 mod lines;
 mod quotes;
 mod sections;
@@ -23,6 +24,7 @@ use crate::dom::Dom;
 const UNMARKED: u8 = 7;
 /// In characters. A longer line is no name or label.
 const SHORT: usize = 60;
+const CURRENCIES: [&str; 6] = ["€", "$", "£", "₹", "R$", "CHF"];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Kind {
@@ -30,6 +32,8 @@ pub(crate) enum Kind {
     Heading(u8),
     Row,
     Quote,
+    /// Prices whose names the page doesn't tell.
+    Unpaired,
     /// It was dropped, or joined to another line.
     Gone,
 }
@@ -70,6 +74,11 @@ impl Line {
         let is_price = self.text.contains(['€', '$', '£', '₹', '¥']);
         self.is_short() && self.text.contains(char::is_numeric) && letters <= if is_price { 12 } else { 6 }
     }
+
+    fn is_price(&self) -> bool {
+        let has_sign = self.is_value() && CURRENCIES.iter().any(|sign| self.text.contains(sign));
+        !self.is_link && (has_sign || (self.is_short() && facts::read::is_price(&self.text)))
+    }
 }
 
 /// The lines of a page from which the clutter was removed.
@@ -78,11 +87,13 @@ pub(crate) fn read(dom: &Dom) -> Vec<Line> {
     for step in [
         tidy::lines,
         quotes::join,
+        items::join_columns,
         boxes::find_headings,
         boxes::arrange,
         tidy::links,
         boxes::find_subtitles,
         boxes::join_ways,
+        items::join_boxes,
     ] {
         step(dom, &mut lines);
         lines.retain(|line| line.kind != Kind::Gone);

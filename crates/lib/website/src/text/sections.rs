@@ -75,8 +75,9 @@ pub(crate) fn sections(dom: &Dom, lines: &[Line]) -> Vec<Section> {
     for (place, line) in lines.iter().enumerate() {
         let (is_footer, part) = part(line);
         let is_new_part = last_part.replace(part) != Some(part);
+        let is_apart = is_unpaired(line) || lines.get(place.wrapping_sub(1)).is_some_and(is_unpaired);
         let open = found.last().filter(|(was_footer, section)| {
-            *was_footer == is_footer && if section.heading.is_empty() { !is_new_part } else { place < end }
+            !is_apart && *was_footer == is_footer && if section.heading.is_empty() { !is_new_part } else { place < end }
         });
         if let Some(scope) = scopes.get(&place) {
             let is_title = *scope > place + 1 || !has_lost_its_content(dom, line, lines.get(place + 1));
@@ -123,6 +124,10 @@ pub(crate) fn sections(dom: &Dom, lines: &[Line]) -> Vec<Section> {
     });
     drop_known(&mut sections, &mut Known::default());
     sections
+}
+
+fn is_unpaired(line: &Line) -> bool {
+    line.kind == Kind::Unpaired
 }
 
 fn is_sentence(line: &str) -> bool {

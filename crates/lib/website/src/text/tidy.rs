@@ -37,6 +37,7 @@ pub(super) fn lines(dom: &Dom, lines: &mut [Line]) {
         let is_empty = !line.text.contains(|c: char| c.is_alphanumeric() || "€$£★⭐".contains(c));
         if is_empty
             || is_unset(&line.text)
+            || is_counter(dom, line)
             || is_credit
             || is_control
             || is_notice(&line.text)
@@ -56,6 +57,15 @@ fn is_unset(text: &str) -> bool {
     text.len() < 30
         && ["0.00", "0,00"].iter().any(|zero| text.contains(zero))
         && !text.contains(|c| ('1'..='9').contains(&c))
+}
+
+/// A gallery's `1 / 12`.
+fn is_counter(dom: &Dom, line: &Line) -> bool {
+    let Some(("1", count)) = line.text.split_once('/').map(|(first, count)| (first.trim(), count.trim())) else {
+        return false;
+    };
+    let own = dom.upwards(line.at).take_while(|(_, node)| node.letters <= line.text.len()).last();
+    count.parse::<u8>().is_ok() && own.is_some_and(|(at, _)| dom.inside(at).any(|node| node.name == "img"))
 }
 
 /// As in `Get the form here`.

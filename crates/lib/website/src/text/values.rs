@@ -1,9 +1,8 @@
 //! Puts together what a layout takes apart: the parts of a price or a date, and a label with its value.
 
-use super::{Kind, Line, boxes, live};
+use super::{CURRENCIES, Kind, Line, boxes, live};
 use crate::dom::{BODY, Dom};
 
-const CURRENCIES: [&str; 6] = ["€", "$", "£", "₹", "R$", "CHF"];
 /// In bytes, of a part of a price or a date.
 const PART_MAX: usize = 12;
 
@@ -38,8 +37,8 @@ pub(super) fn join(dom: &Dom, lines: &mut [Line]) {
             && is_in(value, "dd")
             && value.is_short()
             && !rest.first().is_some_and(|next| is_in(next, "dd"));
-        let goes_on = follows_row || matches!(rest, [label, value, ..] if label.is_label() && is_price(value));
-        let takes_turns = goes_on && is_price(value) && !label.is_value() && !rest.first().is_some_and(Line::is_value);
+        let goes_on = follows_row || matches!(rest, [label, value, ..] if label.is_label() && value.is_price());
+        let takes_turns = goes_on && value.is_price() && !label.is_value() && !rest.first().is_some_and(Line::is_value);
         follows_row = [label.kind, value.kind] == [Kind::Text; 2]
             && label.is_label()
             && (is_defined || takes_turns)
@@ -48,10 +47,6 @@ pub(super) fn join(dom: &Dom, lines: &mut [Line]) {
             make_row(label, value);
         }
     }
-}
-
-fn is_price(line: &Line) -> bool {
-    line.is_value() && !line.is_link && CURRENCIES.iter().any(|sign| line.text.contains(sign))
 }
 
 /// Whether the smallest box around two lines is a list of them.
@@ -121,7 +116,7 @@ fn join_pair(dom: &Dom, first: &mut Line, second: &mut Line) {
         (true, false) if second.is_label() && !first.text.contains(|c: char| c.is_numeric() && c != '0') => {
             (first.kind, second.kind) = (Kind::Gone, Kind::Gone);
         }
-        (true, false) if is_price(first) && second.is_label() && second.stands_out => {
+        (true, false) if first.is_price() && second.is_label() && second.stands_out => {
             std::mem::swap(&mut first.text, &mut second.text);
             make_row(first, second);
         }
@@ -133,7 +128,7 @@ fn join_pair(dom: &Dom, first: &mut Line, second: &mut Line) {
     }
 }
 
-fn make_row(label: &mut Line, value: &mut Line) {
+pub(super) fn make_row(label: &mut Line, value: &mut Line) {
     label.text = format!("{} | {}", label.text.trim_end_matches(':'), value.text);
     (label.kind, label.stands_out, value.kind) = (Kind::Row, false, Kind::Gone);
 }

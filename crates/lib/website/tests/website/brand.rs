@@ -116,3 +116,21 @@ fn the_logo_of_a_review_site_or_an_association_is_not_the_sites_own() {
     assert_eq!(count(&format!("<a href=https://reviews.example/7><div>{mark}</div><p>{text}</p></a>")), 0);
     assert_eq!(count(&format!("<p>{text}</p><div><img src=guild.png alt='Guild logo'></div>")), 0);
 }
+
+#[test]
+fn an_icon_that_opens_a_menu_is_no_logo() {
+    let html =
+        "<nav><a href=# role=button aria-haspopup=menu><svg viewBox='0 0 9 9'><path d='M0 0h9v9z'/></svg></a></nav>";
+    assert_eq!(logo::candidates(&page("/", html), &Business::default(), &Manifest::default()), []);
+}
+
+#[test]
+fn neither_a_remark_nor_a_themes_links_give_a_brand_colour() {
+    for (css, main) in [
+        (".btn{background:#c9d2bb} em{color:#f33}", "#c9d2bb"),
+        (".btn{background:#d9a520} p a{color:#c36}", "#d9a520"),
+    ] {
+        let pages = [page("/", &format!("<style>{css}</style>{BODY}<p><em>Ring first.</em>"))];
+        assert_eq!(colours::of_site(&pages, &Manifest::default(), None), [main], "{css}");
+    }
+}

@@ -139,3 +139,14 @@ fn neither_a_logos_file_nor_a_word_in_the_title_cuts_the_name() {
         <p><a href=https://social.example/heronwickriverlodge/><img src=i.png></a><p>© 2027 Heronwick River Lodge";
     assert_eq!(name(&[("Heronwick Welsh River Lodge - Holiday Home Wales", body)]), "Heronwick River Lodge");
 }
+
+#[test]
+fn the_town_that_follows_the_name_everywhere_is_not_the_name() {
+    const SITE: &str = "Kivimylly - Vanha Rauma";
+    let body = format!(
+        "<meta property=og:site_name content='{SITE}'><header><a href=/><img src=a.png alt='{SITE}'></a></header>\
+         <p>Vanha Rauma herää, kun leipämme tulee uunista.<p>Koko Vanha Rauma tuoksuu silloin rukiilta."
+    );
+    let titles = ["Leipomo Vanha Rauma".to_owned(), format!("Hinnasto - {SITE}"), format!("Kakut - {SITE}")];
+    assert_eq!(name(&titles.each_ref().map(|title| (title.as_str(), body.as_str()))), "Kivimylly");
+}

@@ -62,6 +62,29 @@ fn each_subject_gets_a_page_before_any_gets_another() {
 }
 
 #[test]
+fn the_later_pages_of_a_list_are_read_last() {
+    let html = "<a href=/shop>Shop</a><a href=/shop/p2>2</a><a href=/shop/page/3/>Next</a><a href=/shop?page=4>Last</a>\
+        <a href=/questions>Questions</a>";
+    let chosen: Vec<_> = links::worth_reading(&[page("/", html)], &[]).into_iter().map(|link| link.url).collect();
+    assert_eq!((&chosen[..2], chosen.len()), (&["/shop", "/questions"].map(url)[..], 5));
+}
+
+#[test]
+fn pages_that_share_a_title_are_called_by_their_headings() {
+    let inner = |path, heading: &str| page(path, &format!("<title>Home</title><h1>{heading}</h1>"));
+    let pages = [page("/", "<title>Stone Wheel</title>"), inner("/a", "Flours"), inner("/b", "Tours")];
+    let titles = pages.each_ref().map(|page| profile::title(page, &pages, "Stone Wheel"));
+    assert_eq!(titles, ["Stone Wheel", "Flours", "Tours"]);
+}
+
+#[test]
+fn a_page_with_only_a_product_or_a_picture_is_complete() {
+    assert!(page("/rye", "<h1>Rye flour</h1><p>£4.50").has_text());
+    assert!(!page("/menu", "<script src=a.js></script><img src=menu.jpg>").may_need_scripts());
+    assert!(page("/menu", "<script src=a.js></script><div id=root></div>").may_need_scripts());
+}
+
+#[test]
 fn a_site_in_a_folder_of_a_shared_host_stays_in_it() {
     let home = page("/mill", "<a href='/mill/menu'>Menu</a><a href='/pricing'>Build your own site</a>");
     let chosen = links::worth_reading(&[home], &[]);
@@ -75,7 +98,6 @@ fn the_real_file_is_found_behind_a_lazy_or_small_image() {
         (r#"<img src="/s.jpg" srcset="/s.jpg 300w,/m,1.jpg 2100w, /l.jpg 4000w">"#, "/m,1.jpg"),
         (r#"<img srcset="/one.jpg, /two.jpg 2x">"#, "/two.jpg"),
         (r#"<img data-src="//cdn.example/a_{width}x.jpg">"#, "https://cdn.example/a_2048x.jpg"),
-        (r#"<img src="/wp-content/uploads/rye-150x150.jpg">"#, "/wp-content/uploads/rye.jpg"),
         (r#"<img><noscript>Turn on scripts<img src="/a.jpg"></noscript>"#, "/a.jpg"),
         (r#"<picture><source srcset="/a.avif"><source srcset="/a.webp 800w"><img src="data:,"></picture>"#, "/a.webp"),
         (
@@ -100,8 +122,12 @@ fn the_real_file_is_found_behind_a_lazy_or_small_image() {
         (r#"<a href="/large.jpg"><img src="/thumb.jpg"></a>"#, "/large.jpg"),
         (r#"<div style="background-image: url('/cover.webp')"></div>"#, "/cover.webp"),
         (
-            r#"<img src="https://static.wixstatic.com/media/a~mv2.jpg/v1/fill/w_147,h_98,blur_2,enc_avif/b.jpg">"#,
-            "https://static.wixstatic.com/media/a~mv2.jpg/v1/fit/w_2048,h_2048/a~mv2.jpg",
+            r#"<img src="data:," srcset="/placeholder.png/:/rs=w:9,h:9 900w" data-srclazy="/a.jpg/:/rs=w:600,h:400">"#,
+            "/a.jpg/:/rs=w:600,h:400",
+        ),
+        (
+            r#"<picture><source srcset="/placeholder.png/:/rs=w:9" data-srcsetlazy="/7/:/rs=w:6,m, /7/:/rs=w:12,m 2x"><img>"#,
+            "/7/:/rs=w:12,m",
         ),
     ] {
         let decoration = r#"<img src="/t" width="1"><img src="/icon-phone.png"><img src="/shape.svg">"#;

@@ -38,11 +38,26 @@ fn the_original_of_a_reduced_copy_is_guessed() {
         ("/rye_600x.jpg?v=3", Some("/rye.jpg?v=3")),
         ("/rye.jpg?v=3&width=400&height=300", Some("/rye.jpg?v=3&width=2048")),
         ("/rye.jpg?format=500w", Some("/rye.jpg?format=2048w")),
+        ("/media/a.jpg/v1/fill/w_147,h_98,blur_2/b.jpg", Some("/media/a.jpg/v1/fit/w_2048,h_2048/a.jpg")),
+        (
+            "/media/a.jpg/v1/crop/x_9,y_0,w_4096,h_1000/fill/w_82,h_20,al_c/b.jpg",
+            Some("/media/a.jpg/v1/crop/x_9,y_0,w_4096,h_1000/fill/w_2048,h_500/a.jpg"),
+        ),
+        ("/a.jpg/:/cr=t:9%25,h:80%25/rs=w:640,m/cr=w:640,h:300", Some("/a.jpg/:/cr=t:9%25,h:80%25")),
+        ("/a.jpg/:/rs=w:640", Some("/a.jpg")),
+        ("/a.jpg/:/cr=t:9%25", None),
         ("/rye.jpg?width=3000", None),
         ("/rye-box.jpg", None),
     ] {
         assert_eq!(looks::original(&url(copy)), original.map(url), "{copy}");
     }
+}
+
+#[test]
+fn a_photo_in_two_sizes_is_proposed_once_under_the_pages_own_url() {
+    let html = "<img src=/media/a.jpg/v1/fill/w_600,h_400/a.jpg><img src=/media/a.jpg/v1/fill/w_90,h_60/a.jpg>";
+    let found: Vec<_> = images::photos(&[page("/", html)], &[]).into_iter().map(|photo| photo.url).collect();
+    assert_eq!(found, [url("/media/a.jpg/v1/fill/w_600,h_400/a.jpg")]);
 }
 
 #[test]

@@ -33,7 +33,7 @@ fn details_are_what_the_pages_do_not_show_and_what_is_not_over() {
         { "@type": "Event", "name": "Open day", "startDate": "2031-05-01T10:00:00+01:00" },
     ])]);
     let details = |shown, has_hours| business.details(shown, has_hours, date(2031, 1, 1), LABELS);
-    let rest = "# Rye flour\n4.5 €\n# Open day\n2031-05-01 10:00";
+    let rest = "# Rye flour\n4.50 €\n# Open day\n2031-05-01 10:00";
     assert_eq!(details("Spelt flour 5 €. Call 01632 960412.", true), rest);
     let hours = ["Mo", "Sa", "Su"].map(|day| format!("{day}: 09:00–12:00, 14:00–16:00\n")).concat();
     assert_eq!(details("Spelt flour", false), format!("# Hours\n{hours}# Contact\n+44 1632 960412\n{rest}"));
@@ -45,4 +45,15 @@ fn linked_contacts_join_the_stated_ones_under_one_heading() {
     let pages = [crate::page("/", "<a href=tel:01632960412>Call</a><a href=mailto:ada@mill.example>Write</a>")];
     let details = website::contacts::details(&business, &pages, "", false, date(2031, 1, 1), LABELS);
     assert_eq!(details, "# Contact\nada@mill.example\n+44 1632 960412");
+}
+
+#[test]
+fn a_price_is_written_as_on_a_label() {
+    for (amount, shown) in
+        [(json!(99.0), "$99"), (json!("99.00"), "$99.00"), (json!(9.5), "$9.50"), (json!(100), "$100")]
+    {
+        let offer = json!({ "price": amount, "priceCurrency": "USD" });
+        let business = Business::read(&[json!({ "@type": "Product", "name": "Rye", "offers": offer })]);
+        assert_eq!(business.items[0].price, shown);
+    }
 }

@@ -25,6 +25,9 @@ fn what_is_hidden_or_is_furniture_is_left_out() {
         "<section><h2>Notes</h2><p>After a wet summer you will find that… <a href=/wet>Read on »</a></section>",
         "<section><h2>Pages</h2><p><a href=/tours>Mill tours</a></p></section>",
         "<footer><p>Theme by Acorn Studio</p><p>Fine flour for all</p><p>© 2027 The Mill</p></footer>",
+        "<style>.twin { visibility: hidden }</style><h3 class=twin data-ux=Heading>Spelt</h3>",
+        "<div><h4>Hours</h4><table><tr><td>Open today<td><span role=button aria-haspopup=menu>9:00 – 16:00</span></table></div>",
+        "<div><img src=a.jpg><img src=b.jpg><p>1 / 2</p></div>",
         "<div><span>0</span><p>Sacks sold</p></div>",
         "<div><p>Total: £0.00</p><label><input type=checkbox> Gift wrap (+£2)</label></div>",
     ] {
@@ -41,6 +44,8 @@ fn what_a_click_or_scrolling_shows_is_kept() {
         "<div class='wow fadeIn' style='visibility: hidden; opacity: 0'>{}</div>",
         "<style>@media (max-width: 600px) { div { display: none } } @media print { div { display: none } }</style><div>{}</div>",
         "<style>.hidden { display: none } @media (min-width: 48rem) { .md\\:flex { display: flex } }</style><div class='hidden md:flex'>{}</div>",
+        "<style>[data-reveal] { visibility: hidden }</style><div data-reveal=up>{}</div>",
+        "<div data-angle=0 style='visibility: hidden'>{}</div>",
         "<body style='display: none'>{}",
     ] {
         assert_eq!(text(&html.replace("{}", RYE)), RYE_TEXT, "{html}");
@@ -112,6 +117,60 @@ fn a_box_keeps_its_heading_text_and_price_and_then_ends() {
     assert_eq!(text(titled), RYE_TEXT);
     let nested = "<div><div><h3>Rye</h3><span>£4</span></div><p>Dark.</p></div><div><h3>Oats</h3><p>Mild.</p></div>";
     assert_eq!(text(nested), "# Rye\n£4\nDark.\n# Oats\nMild.");
+}
+
+#[test]
+fn many_variables_do_not_keep_later_rules_from_hiding() {
+    let variables: String = (0..1_000).map(|number| format!("--v{number}:0;")).collect();
+    let html = format!(
+        "<style>i{{{variables}}} .old{{display:none}}</style>{}{RYE}<p class=old>Half price.",
+        "<i></i>".repeat(50)
+    );
+    assert_eq!(text(&html), RYE_TEXT);
+}
+
+#[test]
+fn each_item_of_a_price_list_stays_apart_from_the_next() {
+    for (item, shown) in [
+        (
+            "<div><p><b>NAME</b><p><b>Paino:</b> 2 kg<p><b>Hinta:</b> €PRICE</div><hr>",
+            "# NAME\nPaino: 2 kg\nHinta: €PRICE",
+        ),
+        ("<div><p>NAME<p>Paino: 2 kg<p>Hinta: €PRICE</div>", "NAME | Paino: 2 kg | Hinta: €PRICE"),
+        ("<p>PRICE zł<br>NAME<br>Ground on Mondays.</p>", "PRICE zł | NAME | Ground on Mondays."),
+        ("<div><h5>NAME</h5><h1><sup>EUR</sup> <span>PRICE</span></h1><p>a sack</div>", "# NAME\nEUR PRICE\na sack"),
+    ] {
+        let items = |form: &str| {
+            [("Rye", "14"), ("Oats", "25")].map(|(name, price)| form.replace("NAME", name).replace("PRICE", price))
+        };
+        assert_eq!(text(&items(item).concat()), items(shown).join("\n"), "{item}");
+    }
+}
+
+#[test]
+fn a_column_of_prices_is_paired_with_its_names_only_if_they_are_level() {
+    let paired = "Rye | £4\nOats | £5\nBran | £6";
+    let unpaired = "Rye\nOats\nBran\n---\n£4 · £5\n---\nAsk for a tour.";
+    for columns in ["<table><tr><td>NAMES<td>PRICES</table>", "<div><div>NAMES</div><div>PRICES</div></div>"] {
+        let read = |names: &str, prices: &str| {
+            text(&format!("{}<p>Ask for a tour.", columns.replace("NAMES", names).replace("PRICES", prices)))
+        };
+        let titled = read("<b>Flours</b><br>Rye<br>Oats<br>Bran<br><br>", "<br>£4<br>£5<br>£6");
+        assert!(titled.contains(paired), "{titled}");
+        assert_eq!(read("Rye<br>Oats<br>Bran", "£4<br>£5"), unpaired, "{columns}");
+    }
+}
+
+#[test]
+fn a_page_in_two_languages_is_no_translation() {
+    let english = "<p>We mill rye and spelt between two stones, as we have done for a hundred years.";
+    let spanish: String = (1..6)
+        .map(|day| format!("<p>Día {day}: molemos centeno y espelta entre dos piedras, como hace cien años."))
+        .collect();
+    let both = format!("{spanish}{english}{}", english.replace("rye", "oats"));
+    let mut pages = vec![page("/", english), page("/about", &both), page("/sobre", &spanish)];
+    site::refine(&mut pages, &[], &|text| Some(if text.contains("molemos") { "es" } else { "en" }.to_owned()));
+    assert_eq!(pages.iter().map(|page| page.url.path()).collect::<Vec<_>>(), ["/", "/about"]);
 }
 
 #[test]

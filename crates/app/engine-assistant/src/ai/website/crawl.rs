@@ -182,6 +182,9 @@ impl<'a> Reader<'a> {
         let results = together(reads).await;
         for (link, read) in chosen.into_iter().zip(results) {
             match read {
+                Ok(Read::Page(page)) if page_state::is_blank_form(&page.text) && !site.is_wanted(&link.url) => {
+                    site.pass_over(&link.url, UnreadReason::BlankForm);
+                }
                 Ok(Read::Page(page)) => {
                     // a link may redirect to a booking service, or to a page that was read
                     let is_own = site.pages.first().is_some_and(|home| links::is_same_site(&page.url, &home.url));

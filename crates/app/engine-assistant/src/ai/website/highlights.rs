@@ -20,13 +20,24 @@ fn hours(passage: &Passage) -> Option<String> {
     passage.is_hours().then(|| passage.text().replace(" · ", " "))
 }
 
-/// An item's name and its first price, without its description.
-fn price(passage: &Passage, sizes: &HashSet<&str>) -> Option<String> {
+/// An item's name and its first price, without its description. `fact` is the text that the passage is from.
+fn price(passage: &Passage, fact: &str, sizes: &HashSet<&str>) -> Option<String> {
     let name = passage.name()?;
+    let amount = amount(passage.text()).filter(|amount| belong_together(fact, name, amount))?;
     let name = if sizes.contains(name) { format!("{}, {name}", passage.heading()) } else { name.to_owned() };
-    let values = facts::values::read(passage.text(), None);
-    let amount = values.into_iter().find(|fact| fact.value.kind() == Kind::Money)?;
-    Some(format!("{name} {}", passage.text().get(amount.span)?))
+    Some(format!("{name} {amount}"))
+}
+
+fn amount(text: &str) -> Option<&str> {
+    let found = facts::values::read(text, None).into_iter().find(|fact| fact.value.kind() == Kind::Money)?;
+    text.get(found.span)
+}
+
+/// Whether a text has them on one line, or the name as a heading with no other price below it.
+fn belong_together(text: &str, name: &str, price: &str) -> bool {
+    let below = text.lines().skip_while(|line| !(line.starts_with("# ") && line.contains(name))).skip(1);
+    let section = below.take_while(|line| !line.starts_with("# ") && *line != "---");
+    text.lines().any(|line| line.contains(name) && line.contains(price)) || section.filter_map(amount).eq([price])
 }
 
 fn prose(passage: &Passage) -> Option<String> {
@@ -51,7 +62,7 @@ pub(super) fn of(facts: &[ProposedFact], description: &str) -> Vec<Highlight> {
     let is_new = |passage: &&Passage| !passage.text().contains('[') && !description.contains(passage.text());
     let passages = Vec::from_iter(index.passages().iter().filter(is_new));
     let sizes = crate::facts::sizes(index.passages());
-    let prices = first_line(&passages, |passage| price(passage, &sizes));
+    let prices = first_line(&passages, |passage| price(passage, &facts.get(passage.source)?.text, &sizes));
     let mut lines = Vec::from_iter(first_line(&passages, hours).into_iter().chain(prices));
     for passage in passages {
         let has_turn = facts.len() < LINES_MAX || lines.iter().all(|line| line.fact != passage.source);

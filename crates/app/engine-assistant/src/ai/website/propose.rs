@@ -167,7 +167,8 @@ fn describe(site: &Site, today: Date) -> Result<(Found, Vec<Url>), WebsiteProble
     let blocks: Vec<_> = site.pages.iter().flat_map(|page| &page.json_ld).cloned().collect();
     let business = Business::read(&blocks);
     let name = profile::name(&site.pages, &business);
-    let lacking = |page: &Page| if page.has_scripts { WebsiteProblem::NeedsJavascript } else { WebsiteProblem::Empty };
+    let lacking =
+        |page: &Page| if page.may_need_scripts() { WebsiteProblem::NeedsJavascript } else { WebsiteProblem::Empty };
     let (mut found, mut skipped) = (Vec::new(), site.skipped.clone());
     let mut passed_over = site.passed_over.clone();
     // the marks of a page's state are English, and no words of the site
@@ -176,7 +177,11 @@ fn describe(site: &Site, today: Date) -> Result<(Found, Vec<Url>), WebsiteProble
         let url = page.url.to_string();
         let has_words = page.has_text() && page.text.lines().any(|line| !line.starts_with('#'));
         if has_words || !state.notices.is_empty() || !state.sold_out.is_empty() {
-            found.push(ProposedFact { title: profile::title(page, home, &name), text: state.mark(&page.text), url });
+            found.push(ProposedFact {
+                title: profile::title(page, &site.pages, &name),
+                text: state.mark(&page.text),
+                url,
+            });
             shown.push(&page.text);
         } else if page.url != home.url && page.is_offer() {
             skipped.push(SkippedPage { url, problem: lacking(page) });
