@@ -219,6 +219,10 @@ fn an_unreadable_website_offers_pasting_and_corrections_are_kept() {
         [1, 2].map(|place| window.find(&format!("//*[@id='website-photos']//li[{place}]//img")).attribute("alt"));
     window.find("//*[@id='website-photos']//button").click();
     by_id(&window, "website-name").rewrite("Ada’s bakery");
+    // reading the site again keeps the name, and the photo stays left out
+    by_id(&window, "website-back").click();
+    by_id(&window, "website-read").click();
+    window.see_within("on 127.0.0.1", READING);
     by_id(&window, "website-check").click();
     by_id(&window, "website-topic").write("Rye starters");
     inspect(&window, "website-corrected");

@@ -16,11 +16,10 @@ use crate::screens::cards::use_debounced;
 
 const DEBOUNCE_MS: u32 = 300;
 
-/// The last reading. Whatever differs from its proposal was typed by the user, and stays.
+/// The last reading.
 #[derive(Debug, Clone, Default)]
 pub struct BioReading {
     request: ReadWebsite,
-    proposed: PersonaProposal,
     /// The request had a bio, and not only the name.
     had_bio: bool,
 }
@@ -41,8 +40,11 @@ fn request(state: &State) -> Option<ReadWebsite> {
 impl BioReading {
     /// The page before anything is read, which has only the handle that was typed in place of a website.
     pub fn blank(handle: &str) -> (Self, Review) {
-        let proposed = PersonaProposal { name: handle.to_owned(), ..PersonaProposal::default() };
-        (Self { proposed: proposed.clone(), ..Self::default() }, Review::new(proposed))
+        let name = handle.to_owned();
+        (
+            Self::default(),
+            Review::new(PersonaProposal { guessed_name: name.clone(), name, ..PersonaProposal::default() }),
+        )
     }
 }
 
@@ -64,33 +66,13 @@ fn take(state: &mut State, request: ReadWebsite, read: WebsiteRead) {
     let had_bio = bio(state).is_some();
     if !had_bio {
         state.typed_handle().clone_into(&mut proposed.name);
+        proposed.guessed_name.clone_from(&proposed.name);
         proposed.description.clear();
         proposed.facts.clear();
     }
-    let earlier =
-        std::mem::replace(&mut state.bio, BioReading { request, proposed: proposed.clone(), had_bio }).proposed;
+    state.bio = BioReading { request, had_bio };
     let mut review = Review::new(proposed);
-    if old.proposal.name != earlier.name {
-        review.rename(old.proposal.name);
-    }
-    for (field, shown, suggested) in [
-        (&mut review.proposal.description, old.proposal.description, earlier.description),
-        (&mut review.proposal.audience, old.proposal.audience, earlier.audience),
-        (&mut review.proposal.region, old.proposal.region, earlier.region),
-        (&mut review.proposal.language, old.proposal.language, earlier.language),
-    ] {
-        if shown != suggested {
-            *field = shown;
-        }
-    }
-    if old.proposal.topics != earlier.topics {
-        review.proposal.topics = old.proposal.topics;
-    }
-    if !old.rows.is_empty() {
-        review.rows = old.rows;
-    }
-    review.topic = old.topic;
-    review.proposal.colours = old.proposal.colours;
+    review.keep_corrections(old);
     state.review = Some(review);
     state.profiles = read.profiles;
     state.pasted_handle = read.handle;

@@ -74,7 +74,7 @@ impl State {
     /// The text stays, and now counts as one that was pasted for a website.
     pub fn leave_bio(&mut self) {
         if std::mem::take(&mut self.is_bio) {
-            self.review = None;
+            self.review.take_if(|review| review.proposal.name.is_empty());
         }
     }
 
@@ -114,20 +114,28 @@ impl State {
         }
     }
 
+    /// If the same business was shown before, the user's corrections, files and choices stay.
     pub fn show(&mut self, proposed: WebsiteRead) {
+        let mut review = Review::new(proposed.proposal);
+        match self.review.take() {
+            None => {}
+            Some(earlier) if review.continues(&earlier) => review.keep_corrections(earlier),
+            Some(_) => {
+                self.ticks.clear();
+                self.handles.clear();
+                self.own = OwnFiles::default();
+                self.look = None;
+            }
+        }
         self.previews = proposed.previews.into_iter().map(|(url, image)| (url, AttrValue::Rc(image.into()))).collect();
         self.photo_sizes = proposed.photo_sizes;
-        self.review = Some(Review::new(proposed.proposal));
+        self.review = Some(review);
         self.pages = proposed.pages;
         self.unread = proposed.unread;
         self.profiles = proposed.profiles;
         self.pasted_handle = proposed.handle;
         self.highlights = proposed.highlights;
-        self.ticks.clear();
-        self.handles.clear();
-        self.own = OwnFiles::default();
         self.is_bio = false;
-        self.look = None;
         self.step = Step::Review;
     }
 

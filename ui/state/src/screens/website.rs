@@ -31,6 +31,8 @@ pub struct Review {
     /// Typed, but not added yet.
     pub topic: String,
     left_out: BTreeSet<Item>,
+    /// As it was read. Whatever differs from it was typed by the user.
+    proposed: PersonaProposal,
     /// The proposed audience's words before and after the name.
     around_name: Option<(String, String)>,
     /// The fact that has the name as its title.
@@ -49,21 +51,97 @@ impl Review {
         let around = around.filter(|_| proposal.persona.is_none() && !proposal.name.is_empty());
         let around_name = around.map(|(before, after)| (before.to_owned(), after.to_owned()));
         let named_fact = proposal.facts.iter().position(|fact| fact.title == proposal.name);
-        Self { proposal, rows, topic: String::new(), left_out: BTreeSet::new(), around_name, named_fact }
+        let proposed = proposal.clone();
+        Self { proposal, rows, topic: String::new(), left_out: BTreeSet::new(), proposed, around_name, named_fact }
     }
 
-    /// The home page's title follows the name, and so does the audience unless the user changed it.
+    /// The home page's title follows the name, and so do the description and the audience unless the user changed them.
     pub fn rename(&mut self, name: String) {
-        let proposal = &mut self.proposal;
-        if let Some((before, after)) = &self.around_name
-            && proposal.audience == format!("{before} {}{after}", proposal.name)
-        {
-            proposal.audience = format!("{before} {name}{after}");
+        if self.proposal.description == self.description_of(&self.proposal.name) {
+            self.proposal.description = self.description_of(&name);
         }
+        if self.proposal.audience == self.audience_of(&self.proposal.name) {
+            self.proposal.audience = self.audience_of(&name);
+        }
+        let proposal = &mut self.proposal;
         if let Some(fact) = self.named_fact.and_then(|place| proposal.facts.get_mut(place)) {
             fact.title.clone_from(&name);
         }
         proposal.name = name;
+        proposal.guessed_name.clear();
+    }
+
+    /// The proposed description with `name` for the proposed name. If it has `name` already, the other was something else,
+    /// such as the town.
+    fn description_of(&self, name: &str) -> String {
+        let PersonaProposal { description, name: old, .. } = &self.proposed;
+        let name = name.trim();
+        if old.is_empty() || description.split(old.as_str()).any(|part| part.contains(name)) {
+            return description.clone();
+        }
+        let mut described = description.clone();
+        for (at, _) in description.rmatch_indices(old.as_str()) {
+            let end = at + old.len();
+            let goes_on = description.get(..at).is_some_and(|before| before.ends_with(char::is_alphanumeric))
+                || description.get(end..).is_some_and(|after| after.starts_with(char::is_alphanumeric));
+            let is_whole = description.get(at..).is_some_and(|rest| name.len() > old.len() && rest.starts_with(name))
+                || description.get(..end).is_some_and(|start| name.len() > old.len() && start.ends_with(name));
+            if !goes_on && !is_whole {
+                described.replace_range(at..end, name);
+            }
+        }
+        described
+    }
+
+    fn audience_of(&self, name: &str) -> String {
+        match &self.around_name {
+            Some((before, after)) => format!("{before} {name}{after}"),
+            None => self.proposed.audience.clone(),
+        }
+    }
+
+    /// Whether an `earlier` review may be of the same business: it isn't of another website or another persona.
+    pub fn continues(&self, earlier: &Self) -> bool {
+        let PersonaProposal { url, persona, .. } = &earlier.proposal;
+        (url.is_empty() || *url == self.proposal.url) && *persona == self.proposal.persona
+    }
+
+    /// Takes over what the user typed, chose and left out in the review of an `earlier` reading.
+    pub fn keep_corrections(&mut self, earlier: Self) {
+        let description = earlier.description_of(&earlier.proposal.name);
+        let audience = earlier.audience_of(&earlier.proposal.name);
+        let Self { proposal: shown, proposed, rows, topic, left_out, .. } = earlier;
+        if shown.name != shown.guessed_name {
+            self.rename(shown.name);
+        }
+        for (field, shown, suggested) in [
+            (&mut self.proposal.description, shown.description, description),
+            (&mut self.proposal.audience, shown.audience, audience),
+            (&mut self.proposal.region, shown.region, proposed.region),
+            (&mut self.proposal.language, shown.language, proposed.language),
+        ] {
+            if shown != suggested {
+                *field = shown;
+            }
+        }
+        for (field, shown, suggested) in [
+            (&mut self.proposal.topics, shown.topics, proposed.topics),
+            (&mut self.proposal.colours, shown.colours, proposed.colours),
+        ] {
+            if shown != suggested {
+                *field = shown;
+            }
+        }
+        if !rows.is_empty() {
+            self.rows = rows;
+        }
+        self.topic = topic;
+        for (place, photo) in self.proposal.photos.iter().enumerate() {
+            let earlier_place = shown.photos.iter().position(|known| known.url == photo.url);
+            if earlier_place.is_some_and(|place| left_out.contains(&Item::Photo(place))) {
+                self.left_out.insert(Item::Photo(place));
+            }
+        }
     }
 
     pub fn keeps(&self, item: Item) -> bool {
@@ -127,6 +205,47 @@ pub fn excerpt(fact: &ProposedFact) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn read(name: &str, description: &str) -> Review {
+        Review::new(PersonaProposal {
+            name: name.to_owned(),
+            guessed_name: name.to_owned(),
+            description: description.to_owned(),
+            photos: vec![contract::website::ProposedPhoto::default()],
+            ..PersonaProposal::default()
+        })
+    }
+
+    #[test]
+    fn the_description_follows_a_corrected_name() {
+        for (guessed, description, corrected) in [
+            ("Mill", "Milling is what Mill does.", "Milling is what Stone Wheel does."),
+            ("Stone Wheel Ltd", "Stone Wheel Ltd mills rye.", "Stone Wheel mills rye."),
+            ("Stone", "Stone Wheel mills rye.", "Stone Wheel mills rye."),
+            ("Otterby", "Stone Wheel is in Otterby.", "Stone Wheel is in Otterby."),
+        ] {
+            let mut review = read(guessed, description);
+            for typed in ["", "St", "Stone Wheel"] {
+                review.rename(typed.to_owned());
+            }
+            assert_eq!(review.proposal.description, corrected);
+            assert_eq!(review.proposal.guessed_name, "");
+        }
+    }
+
+    #[test]
+    fn reading_again_keeps_the_corrections_but_not_the_guesses() {
+        let mut earlier = read("Mill", "Mill sells rye.");
+        let mut review = read("Wheel", "Wheel sells oats.");
+        review.keep_corrections(earlier.clone());
+        assert_eq!(review, read("Wheel", "Wheel sells oats."));
+
+        earlier.rename("Old Forge".to_owned());
+        earlier.toggle(Item::Photo(0));
+        review.keep_corrections(earlier);
+        assert_eq!([&review.proposal.name, &review.proposal.description], ["Old Forge", "Old Forge sells oats."]);
+        assert!(!review.keeps(Item::Photo(0)));
+    }
 
     #[test]
     fn accepting_drops_what_was_left_out_and_keeps_a_topic_that_was_only_typed() {
