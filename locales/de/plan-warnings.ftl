@@ -8,8 +8,6 @@ sold-out = Laut Ihren Fakten ist „{ $name }“ ausverkauft.
 quotation-not-found = Dieses Zitat steht nicht in Ihren Quellen: „{ $words }“
 no-source = Er zitiert keine Ihrer Quellen.
 meaning = Die letzte Durchsicht bezweifelt „{ $words }“ { $reason }
-unsourced = Nicht in Ihren Quellen
-underlined = Unterstrichene Wörter stehen nicht in Ihren Quellen.
 meaning-unchecked = Sendoff hat Preise, Daten und Namen mit Ihren Quellen verglichen. Den Sinn und ob ein Foto passt, kann es nicht beurteilen.
 language-unchecked = In dieser Sprache kann Sendoff Behauptungen, ein fehlendes „nicht“ und Ruhetage nicht prüfen.
 ask-chat = Letzte Durchsicht durch einen Chat
@@ -31,3 +29,11 @@ paste-sheet = Fügen Sie dort auch die fertigen Bilder ein
 no-last-look = Es gab keine letzte Durchsicht. Sinn und Fotos sind ungeprüft.
 last-look-words = Eine letzte Durchsicht hat den Sinn geprüft, die Bilder aber nicht gesehen.
 last-look-all = Eine letzte Durchsicht hat Sinn und Bilder geprüft.
+on-card = Auf der Karte:
+card-differs = Im Text steht { $words }, auf der Karte { $other }. Wenn Sie { $words } bestätigen, wird die Karte angepasst.
+version-differs = Im Text steht { $words }, in der Fassung für ein Netzwerk { $other }. Wenn Sie { $words } bestätigen, wird sie angepasst.
+not-confirmed =
+    { $count ->
+        [one] { $count } Beitrag widerspricht Ihren Fakten und wurde nicht bestätigt. Klären Sie zuerst seine Warnung.
+       *[other] { $count } Beiträge widersprechen Ihren Fakten und wurden nicht bestätigt. Klären Sie zuerst die Warnungen.
+    }

@@ -17,8 +17,6 @@ quotation-not-found = This quotation isn’t in your sources: “{ $words }”
 no-source = It quotes none of your sources.
 # $words (String), $reason (String)
 meaning = The last look doubts “{ $words }” { $reason }
-unsourced = Not in your sources
-underlined = Underlined words aren’t in your sources.
 meaning-unchecked = Sendoff compared prices, dates and names with your sources. It can’t judge meaning, or see whether a photo fits.
 language-unchecked = In this language, Sendoff can’t check claims, a missing “not”, or days when you are closed.
 ask-chat = Have a chat take a last look
@@ -42,3 +40,14 @@ paste-sheet = Paste the finished pictures there too
 no-last-look = It has had no last look, so meaning and photos are unchecked.
 last-look-words = A last look checked its meaning, but didn’t see its pictures.
 last-look-all = A last look checked its meaning and its pictures.
+on-card = On the card:
+# $words (String), $other (String)
+card-differs = The caption says { $words }, and the card says { $other }. Confirm { $words }, and the card follows.
+# $words (String), $other (String)
+version-differs = The caption says { $words }, and a network’s version says { $other }. Confirm { $words }, and that version follows.
+# $count (Number)
+not-confirmed =
+    { $count ->
+        [one] { $count } post contradicts your facts and wasn’t confirmed. Settle its warning first.
+       *[other] { $count } posts contradict your facts and weren’t confirmed. Settle their warnings first.
+    }

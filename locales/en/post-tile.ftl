@@ -34,7 +34,8 @@ move-post = Move
 checked = Checked
 partly-checked = Partly checked
 source = Source
-checked-what = Prices, dates and names were checked against your sources
+# $source (String)
+checked-against = Prices, dates and numbers were checked against “{ $source }”
 checked-edited = You edited this post. Nothing in it was found to contradict your facts
 word-for-word = These are the source’s own words
 # $writer (String)

@@ -11,7 +11,6 @@ use crate::passages::Passage;
 use crate::prices;
 use crate::subject::{Fit, Name, Subject, antecedents, has_article, names};
 use crate::table::SEPARATOR;
-use crate::values::{is_same_price, price};
 use crate::words::{Class, Word, slice, words};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -42,7 +41,7 @@ pub(crate) struct Claim {
 
 impl Claim {
     pub fn agrees(&self, value: &Value) -> bool {
-        self.value.agrees(value) || (self.kind == Kind::Money && is_same_price(&self.value, value))
+        self.value.agrees(value) || (self.kind == Kind::Money && self.value.is_same_price(value))
     }
 
     /// A year or a rank, which counts nothing.
@@ -78,7 +77,7 @@ impl Claim {
 
     fn new(clause: &Clause<'_>, found: &Fact, subject: Subject) -> Option<Self> {
         let (span, mut value) = (found.span.clone(), found.value.clone());
-        if let Some((amount, None)) = price(&value) {
+        if let Some((amount, None)) = value.price() {
             value = Value::Amount(amount, Unit::None);
         }
         let before: Vec<&Word> = clause

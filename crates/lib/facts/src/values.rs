@@ -1,14 +1,8 @@
-//! Reads a text's prices, dates, times and numbers, and tells whether two of them agree. The check against a persona's facts and
-//! the check of a planned post both ask here.
+//! Reads a text's prices, dates, times and numbers, with the bare hours and short days of opening hours.
 
 use meaning::{Fact, Kind, Unit, Value};
 
 use crate::words::{Class, Word, slice, words};
-
-/// What a bare "$" is read as, and the other currencies that are written with it.
-const DOLLAR: &str = "USD";
-const OTHER_DOLLARS: [&str; 5] = ["CAD", "AUD", "NZD", "MXN", "BRL"];
-const CENTS: f64 = 100.0;
 
 /// In order. `language` is an ISO 639-1 code, and `None` means that it is guessed.
 pub fn read(text: &str, language: Option<&str>) -> Vec<Fact> {
@@ -22,41 +16,9 @@ pub fn read(text: &str, language: Option<&str>) -> Vec<Fact> {
     values
 }
 
-/// Whether a stated value says no more than a known one. A table's cell may lack the unit of its column.
+/// As [`Value::follows`].
 pub fn follows(stated: &Value, known: &Value) -> bool {
-    match (stated, known) {
-        _ if is_same_price(stated, known) => true,
-        (Value::Date { day: Some(_), .. }, Value::Date { day: None, .. }) => false,
-        (Value::Amount(one, ours), Value::Amount(other, theirs)) if [ours, theirs].contains(&&Unit::None) => {
-            one == other
-        }
-        (Value::Time { minutes, .. }, Value::Amount(hour, _))
-        | (Value::Amount(hour, Unit::None), Value::Time { minutes, .. }) => [*minutes, minutes % 720]
-            .iter()
-            .any(|minutes| f64::from(minutes / 60 * 100 + minutes % 60) == (hour * 100.0).round()),
-        (Value::Amount(number, Unit::None), Value::Date { day: Some(day), .. }) => *number == f64::from(*day),
-        // the number of "Saturday 16" is read as an hour, but may be the day
-        (Value::Time { minutes, .. }, Value::Date { day: Some(day), .. }) => *minutes == day * 60,
-        _ => stated.agrees(known),
-    }
-}
-
-/// Whether both can be one price. A currency that isn't named agrees with any.
-pub(crate) fn is_same_price(one: &Value, other: &Value) -> bool {
-    let Some(((amount, ours), (other_amount, theirs))) = price(one).zip(price(other)) else { return false };
-    let shares_sign = |bare: &str, named: &str| bare == DOLLAR && OTHER_DOLLARS.contains(&named);
-    let is_same_currency = |(ours, theirs)| ours == theirs || shares_sign(ours, theirs) || shares_sign(theirs, ours);
-    amount == other_amount && ours.zip(theirs).is_none_or(is_same_currency)
-}
-
-/// The value as a price: its amount in the main unit, and its currency.
-pub(crate) fn price(value: &Value) -> Option<(f64, Option<&'static str>)> {
-    match *value {
-        Value::Amount(amount, Unit::Currency(currency)) => Some((amount, Some(currency))),
-        Value::Amount(amount, Unit::None) => Some((amount, None)),
-        Value::Amount(cents, Unit::Measure { dimension: "cent", .. }) => Some((cents / CENTS, None)),
-        _ => None,
-    }
+    stated.follows(known)
 }
 
 /// Adds the short days that could also be words: "So 9–12" and the first of "Sat and Sun".

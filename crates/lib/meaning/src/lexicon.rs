@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 
 use rust_stemmers::{Algorithm, Stemmer};
 
-use crate::tokens::{Shape, Token, split};
+use crate::tokens::{Shape, Token, is_form_of, split};
 
 const LANGUAGES: [(&str, Algorithm, &str); 5] = [
     ("en", Algorithm::English, include_str!("../data/en.txt")),
@@ -14,11 +14,17 @@ const LANGUAGES: [(&str, Algorithm, &str); 5] = [
     ("es", Algorithm::Spanish, include_str!("../data/es.txt")),
     ("pt", Algorithm::Portuguese, include_str!("../data/pt.txt")),
 ];
-/// Languages without a full list, whose number words `text2num` knows. The last entry stands for all others.
-const NUMBERS_ONLY: [(&str, &str); 4] =
-    [("it", include_str!("../data/it.txt")), ("nl", include_str!("../data/nl.txt")), ("da", ""), ("", "")];
+/// Languages without a full list, whose number words `text2num` knows.
+const NUMBERS_ONLY: [(&str, &str); 2] =
+    [("it", include_str!("../data/it.txt")), ("nl", include_str!("../data/nl.txt"))];
 const COMMON: &str = include_str!("../data/common.txt");
-const NAMES: &str = include_str!("../data/names.txt");
+/// Weekdays and months of further languages, two lines each.
+const CALENDAR: &str = include_str!("../data/calendar.txt");
+const CALENDAR_LANGUAGES: usize = 27;
+const WEEKDAY_KEYS: [&str; 7] = ["1", "2", "3", "4", "5", "6", "7"];
+const MONTH_KEYS: [&str; 12] = ["1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "12"];
+/// Letters. A shorter name, such as the Polish "maj", starts too many other words.
+const DECLINED_MIN: usize = 5;
 
 macro_rules! classes {
     ($($class:ident)+) => {
@@ -30,11 +36,11 @@ macro_rules! classes {
 }
 
 classes! {
-    Stop Article Copula Join Idiom Abbreviation Capital Short
+    Stop Article Copula Join Idiom Abbreviation Capital Short Loose
     Number Vague Ordinal Scale Fraction Currency Percent Unit Amount Bound Role Range Ratio Counted
     Clock Time Offset At Month Of Weekdays Except Period Code
-    Not Less Without Negative Prefix Yes No Choice
-    Promise Claim Support Offer Name Person Title Place Street Acts Common
+    Not Without Negative Prefix Yes No
+    Promise Claim Support Offer Title Place Common
 }
 
 /// A phrase of the lexicon that was found in a text.
@@ -59,6 +65,8 @@ pub(crate) struct Lexicon {
     phrases: HashMap<String, Vec<(Vec<String>, Term)>>,
     pub prefixes: Vec<(&'static str, Term)>,
     suffixes: Vec<(&'static str, Term)>,
+    /// Weekdays and months that take other endings.
+    declined: Vec<(&'static str, Term)>,
 }
 
 impl std::fmt::Debug for Lexicon {
@@ -73,12 +81,20 @@ fn row(line: &'static str) -> Option<(Class, &'static str, &'static str)> {
     Some((CLASSES.iter().find(|(name, _)| name.eq_ignore_ascii_case(class))?.1, key, phrases))
 }
 
+fn without_last_letter(word: &str) -> &str {
+    word.strip_suffix(|_: char| true).unwrap_or_default()
+}
+
 impl Lexicon {
     pub(crate) fn of(language: &str) -> &'static Self {
-        static LISTED: [OnceLock<Lexicon>; LANGUAGES.len() + NUMBERS_ONLY.len()] = [const { OnceLock::new() }; _];
-        let [.., other] = &LISTED;
-        let mut all = LANGUAGES.iter().map(|(code, ..)| *code).chain(NUMBERS_ONLY.map(|(code, _)| code)).zip(&LISTED);
-        let (language, cell) = all.find(|(code, _)| *code == language).unwrap_or(("", other));
+        static LISTED: [OnceLock<Lexicon>; LANGUAGES.len() + NUMBERS_ONLY.len() + CALENDAR_LANGUAGES + 1] =
+            [const { OnceLock::new() }; _];
+        let [listed @ .., other] = &LISTED;
+        let dated = CALENDAR
+            .lines()
+            .filter_map(|line| Some(line.split_at_checked(2).filter(|(_, rest)| rest.starts_with(" days"))?.0));
+        let all = LANGUAGES.iter().map(|(code, ..)| *code).chain(NUMBERS_ONLY.map(|(code, _)| code)).chain(dated);
+        let (language, cell) = all.zip(listed).find(|(code, _)| *code == language).unwrap_or(("", other));
         cell.get_or_init(|| Self::load(language))
     }
 
@@ -107,7 +123,7 @@ impl Lexicon {
             ..Self::default()
         };
         let partial = NUMBERS_ONLY.iter().find(|(code, _)| *code == language).map_or("", |(_, words)| words);
-        let lines = [COMMON, NAMES, own.map_or(partial, |(.., words)| words)].into_iter().flat_map(str::lines);
+        let lines = [COMMON, own.map_or(partial, |(.., words)| words)].into_iter().flat_map(str::lines);
         let mut copulas = Vec::new();
         for (class, key, phrases) in lines.filter_map(row) {
             for phrase in phrases.split(", ") {
@@ -116,14 +132,46 @@ impl Lexicon {
                     (Class::Copula, _) => copulas.push(phrase),
                     (Class::Yes | Class::No | Class::Negative, _) => lexicon.add_state(class, key, phrase, &copulas),
                     (Class::Prefix, _) => lexicon.negative_prefixes.push(phrase),
-                    (Class::Name | Class::Person, _) => {
-                        phrase.split('=').for_each(|name| lexicon.add(class, phrase, name))
-                    }
                     _ => lexicon.add(class, key, phrase),
                 }
             }
         }
+        lexicon.add_calendar(" days: ", Class::Weekdays, &WEEKDAY_KEYS);
+        lexicon.add_calendar(" months: ", Class::Month, &MONTH_KEYS);
         lexicon
+    }
+
+    /// An abbreviation may be an ordinary word, and so is [`Class::Loose`].
+    fn add_calendar(&mut self, kind: &str, class: Class, keys: &[&'static str]) {
+        let line = CALENDAR.lines().find_map(|line| line.strip_prefix(self.language)?.strip_prefix(kind));
+        for (cell, &key) in line.into_iter().flat_map(|line| line.split(", ")).zip(keys) {
+            let (forms, abbreviation) = cell.split_once(" = ").unwrap_or((cell, ""));
+            for form in forms.split(' ') {
+                self.add(class, key, form);
+                self.declined
+                    .extend((form.chars().count() >= DECLINED_MIN).then_some((form, Term { class, key, length: 1 })));
+            }
+            for class in [class, Class::Loose].into_iter().filter(|_| !abbreviation.is_empty()) {
+                self.add(class, key, abbreviation);
+            }
+        }
+    }
+
+    /// The weekday or month that a word is a form of. With a much changed ending, it may be an ordinary word.
+    fn declined(&self, word: &str) -> Vec<Term> {
+        let keeps_stem = |form: &str| word.starts_with(form) || without_last_letter(word) == without_last_letter(form);
+        // the Czech "pátek" becomes "pátku"
+        let drops_vowel = |form: &str| {
+            let start = without_last_letter(without_last_letter(form));
+            form.ends_with('k') && without_last_letter(word).strip_suffix('k') == Some(start)
+        };
+        let keeps_stem = |form: &str| keeps_stem(form) || drops_vowel(form);
+        let forms = self.declined.iter().filter(|(form, _)| is_form_of(word, form) || drops_vowel(form));
+        match forms.max_by_key(|(form, _)| (keeps_stem(form), form.len())) {
+            Some((form, term)) if keeps_stem(form) => vec![*term],
+            Some((_, term)) => vec![*term, Term { class: Class::Loose, ..*term }],
+            None => Vec::new(),
+        }
     }
 
     fn add(&mut self, class: Class, key: &'static str, phrase: &'static str) {
@@ -172,7 +220,7 @@ impl Lexicon {
             let ends = self.suffixes.iter().filter(|(end, _)| first.word.ends_with(end) && first.word != *end);
             terms.splice(..0, starts.chain(ends).map(|(_, term)| *term));
         }
-        terms
+        if terms.is_empty() { self.declined(&first.word) } else { terms }
     }
 }
 
@@ -182,13 +230,13 @@ mod tests {
 
     #[test]
     fn every_line_of_the_lists_is_valid() {
-        let lines = LANGUAGES.iter().map(|(.., words)| *words).chain([COMMON, NAMES]).flat_map(str::lines);
+        let lines = LANGUAGES.iter().map(|(.., words)| *words).chain([COMMON]).flat_map(str::lines);
         for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
             let (.., phrases) = row(line).expect(line);
-            let mut patterns =
-                phrases.split(", ").flat_map(|phrase| phrase.split('=')).filter(|phrase| phrase.contains('*'));
+            let mut patterns = phrases.split(", ").filter(|phrase| phrase.contains('*'));
             assert!(patterns.all(|pattern| !pattern.contains([' ', '-', 'ß'])), "{line}");
         }
+        assert_eq!(CALENDAR.matches(" days: ").count(), CALENDAR_LANGUAGES);
     }
 
     /// Otherwise a correct translation would be told that it invents the claim.

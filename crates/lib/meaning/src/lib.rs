@@ -8,18 +8,15 @@ mod compare;
 mod lexicon;
 mod read;
 pub mod references;
-mod senses;
 pub mod sort;
-mod spelling;
 mod text;
 mod tokens;
 mod value;
 
 pub use claims::{Claim, claims};
-pub use compare::names::Name;
-pub use compare::{Change, Difference, Keep, Subject, compare};
+pub use compare::{Change, Difference, Keep, Subject, compare, mistakes};
 pub use text::Text;
-pub use tokens::unstyled;
+pub use tokens::{is_form_of, unstyled};
 pub use value::{Fact, Kind, Unit, Value};
 
 pub type Span = std::ops::Range<usize>;
@@ -28,11 +25,6 @@ pub type Span = std::ops::Range<usize>;
 pub fn values(text: &str, language: Option<&str>) -> Vec<Fact> {
     let found = Text::new(text, language).values.into_iter().filter(|found| !found.weak);
     found.map(|found| Fact { span: found.span, value: found.value }).collect()
-}
-
-/// The words that may be names, in order.
-pub fn names(text: &str, language: Option<&str>) -> Vec<Name> {
-    compare::names::all(&Text::new(text, language))
 }
 
 pub fn sentences(text: &str) -> Vec<Span> {

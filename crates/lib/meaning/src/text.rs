@@ -1,11 +1,8 @@
 //! A text with everything that was recognised in it.
 
-use std::sync::OnceLock;
-
 use crate::Span;
 use crate::lexicon::{Class, Lexicon, Term};
 use crate::read::{self, Found};
-use crate::senses::{self, Sense, Use};
 use crate::tokens::{Gap, Shape, Token, split};
 
 #[derive(Debug)]
@@ -14,7 +11,6 @@ pub struct Text<'a> {
     pub(crate) lexicon: &'static Lexicon,
     pub(crate) tokens: Vec<Token>,
     pub(crate) values: Vec<Found>,
-    senses: OnceLock<Vec<Use>>,
 }
 
 impl<'a> Text<'a> {
@@ -44,25 +40,16 @@ impl<'a> Text<'a> {
             let is_literal = |term: &Term| !is_inside && idiom != 1 && term.length >= idiom;
             token.terms.retain(|term| is_literal(term) || term.class == Class::Stop);
         }
-        Self { written, lexicon, tokens, values: Vec::new(), senses: OnceLock::new() }
+        Self { written, lexicon, tokens, values: Vec::new() }
     }
 
-    /// Whether there are word lists for its language. Without them, only numbers and codes are compared.
+    /// Whether there are word lists for its language. Without them, no claim is recognised, and few negations.
     pub fn is_understood(&self) -> bool {
         self.lexicon.has_words()
     }
 
     pub fn language(&self) -> &'static str {
         self.lexicon.language
-    }
-
-    pub(crate) fn senses(&self) -> &[Use] {
-        self.senses.get_or_init(|| senses::uses(self))
-    }
-
-    pub(crate) fn senses_at(&self, at: usize) -> impl Iterator<Item = Sense> {
-        let later = self.senses().iter().skip(self.senses().partition_point(|one| one.tokens.end <= at));
-        later.take_while(move |one| one.tokens.start <= at).map(|one| one.sense)
     }
 
     fn ends_sentence(&self, at: usize) -> bool {
@@ -88,13 +75,16 @@ impl<'a> Text<'a> {
 
     fn number_clauses(&mut self) {
         let (mut sentence, mut clause) = (0, 0);
+        let mut line = 0;
         for at in 0..self.tokens.len() {
             let ends = usize::from(self.ends_sentence(at));
             let joins_values = self.word(at) == "-" && self.tokens.get(at + 1).is_some_and(|next| next.in_value);
             let Some(token) = self.tokens.get_mut(at) else { break };
-            let divides = token.term(Class::Join).is_some() || [",", ";", "(", ")", "-", "|"].contains(&&*token.word);
+            let divides =
+                token.term(Class::Join).is_some() || [",", ";", "(", ")", "-", "|", "、", "，"].contains(&&*token.word);
             clause += usize::from(divides && !token.in_value && !joins_values);
-            (token.sentence, token.clause) = (sentence, clause);
+            line += usize::from(token.gap == Gap::Line);
+            (token.line, token.sentence, token.clause) = (line, sentence, clause);
             (sentence, clause) = (sentence + ends, clause + ends);
         }
     }
@@ -155,6 +145,25 @@ impl<'a> Text<'a> {
 
     pub(crate) fn sentence(&self, at: usize) -> Span {
         self.around(at, |token| token.sentence)
+    }
+
+    pub(crate) fn line(&self, at: usize) -> Span {
+        self.around(at, |token| token.line)
+    }
+
+    /// The values that start among these tokens.
+    pub(crate) fn values_in(&self, tokens: Span) -> std::slice::Iter<'_, Found> {
+        let position = |at: usize| self.values.partition_point(|found| found.tokens.start < at);
+        self.values.get(position(tokens.start)..position(tokens.end)).unwrap_or_default().iter()
+    }
+
+    /// The stems of the words that may say what these tokens are about. Without a list of stop words, those are the longer ones.
+    pub(crate) fn keywords(&self, tokens: Span) -> Vec<&str> {
+        let is_telling = |token: &&Token| {
+            let is_short = token.word.chars().count() <= 3 && token.word.as_str() < "\u{30a0}";
+            token.is_content() && !token.in_value && (self.is_understood() || !is_short)
+        };
+        self.slice(tokens).iter().filter(is_telling).map(|token| token.stem.as_str()).collect()
     }
 
     pub(crate) fn sentences(&self) -> impl Iterator<Item = &[Token]> {

@@ -38,6 +38,7 @@ pub(crate) struct Token {
     pub terms: Vec<Term>,
     pub in_idiom: bool,
     pub in_value: bool,
+    pub line: usize,
     pub sentence: usize,
     pub clause: usize,
 }
@@ -53,6 +54,18 @@ impl Token {
             |term: &Term| term.length == 1 && matches!(term.class, Class::Stop | Class::Not | Class::Join);
         self.shape == Shape::Word && self.word.len() > 1 && !self.in_idiom && !self.terms.iter().any(is_function)
     }
+}
+
+/// Whether two lowercase words can be forms of one, in any language: they differ only in a short ending.
+pub fn is_form_of(one: &str, other: &str) -> bool {
+    const STEM_MIN: usize = 3;
+    const ENDING_MAX: usize = 3;
+    let stem = one.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
+    if stem < STEM_MIN {
+        return one == other;
+    }
+    let ending = one.chars().count().max(other.chars().count()) - stem;
+    ending <= if stem > STEM_MIN { ENDING_MAX } else { 1 }
 }
 
 fn plain(letter: char) -> char {

@@ -2,6 +2,11 @@
 
 use crate::Span;
 
+/// What a bare "$" is read as, and the other currencies that are written with it.
+const DOLLAR: &str = "USD";
+const OTHER_DOLLARS: [&str; 5] = ["CAD", "AUD", "NZD", "MXN", "BRL"];
+const CENTS: f64 = 100.0;
+
 #[derive(Debug, Clone, PartialEq)]
 pub struct Fact {
     pub span: Span,
@@ -102,6 +107,44 @@ impl Value {
         self.follows_from(other) || other.follows_from(self)
     }
 
+    /// Whether it says no more than a `known` value. A table's cell may lack the unit of its column.
+    pub fn follows(&self, known: &Self) -> bool {
+        match (self, known) {
+            _ if self.is_same_price(known) => true,
+            (Self::Date { day: Some(_), .. }, Self::Date { day: None, .. }) => false,
+            (Self::Amount(one, ours), Self::Amount(other, theirs)) if [ours, theirs].contains(&&Unit::None) => {
+                one == other
+            }
+            (Self::Time { minutes, .. }, Self::Amount(hour, _))
+            | (Self::Amount(hour, Unit::None), Self::Time { minutes, .. }) => [*minutes, minutes % 720]
+                .iter()
+                .any(|minutes| f64::from(minutes / 60 * 100 + minutes % 60) == (hour * 100.0).round()),
+            (Self::Amount(number, Unit::None), Self::Date { day: Some(day), .. }) => *number == f64::from(*day),
+            // the number of "Saturday 16" is read as an hour, but may be the day
+            (Self::Time { minutes, .. }, Self::Date { day: Some(day), .. }) => *minutes == day * 60,
+            _ => self.agrees(known),
+        }
+    }
+
+    /// Whether both can be one price. A currency that isn't named agrees with any.
+    pub fn is_same_price(&self, other: &Self) -> bool {
+        let Some(((amount, ours), (other_amount, theirs))) = self.price().zip(other.price()) else { return false };
+        let shares_sign = |bare: &str, named: &str| bare == DOLLAR && OTHER_DOLLARS.contains(&named);
+        let is_same_currency =
+            |(ours, theirs)| ours == theirs || shares_sign(ours, theirs) || shares_sign(theirs, ours);
+        amount == other_amount && ours.zip(theirs).is_none_or(is_same_currency)
+    }
+
+    /// As a price: its amount in the main unit, and its currency.
+    pub fn price(&self) -> Option<(f64, Option<&'static str>)> {
+        match *self {
+            Self::Amount(amount, Unit::Currency(currency)) => Some((amount, Some(currency))),
+            Self::Amount(amount, Unit::None) => Some((amount, None)),
+            Self::Amount(cents, Unit::Measure { dimension: "cent", .. }) => Some((cents / CENTS, None)),
+            _ => None,
+        }
+    }
+
     pub(crate) fn follows_from(&self, other: &Self) -> bool {
         if let Some(((one, _, ones), (two, _, twos))) = self.measure().zip(other.measure()) {
             // miles to kilometres, or months to days, is rounded
@@ -141,7 +184,9 @@ impl Value {
                 hours.map(|hour| f64::from(hour) + f64::from(minutes % 60) / 100.0).into()
             }
             Self::Date { month, day, ambiguous } => {
-                day.into_iter().chain(ambiguous.then_some(month)).map(f64::from).collect()
+                // "12.03" is read as a number
+                let written = day.map(|day| f64::from(day) + f64::from(month) / 100.0);
+                day.into_iter().chain(ambiguous.then_some(month)).map(f64::from).chain(written).collect()
             }
             _ => Vec::new(),
         }

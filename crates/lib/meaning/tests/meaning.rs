@@ -33,17 +33,9 @@ fn good_answers_pass_and_wrong_ones_are_flagged() {
 #[test]
 fn a_warning_names_the_words_in_question() {
     let cases = [
-        ("Our new tent is our lightest yet.", "Our new tent is our heaviest yet.", "lightest", "heaviest"),
-        ("Die Suppe ist heute kalt.", "The soup is hot today.", "kalt", "hot"),
-        ("Our café needs a barista.", "Our rooftop café needs a barista.", "", "rooftop"),
-        ("A tart with pears.", "Pears and a hint of cinnamon, in a tart!", "", "cinnamon"),
-        ("The tea is from Sri Lanka.", "Der Tee ist aus Südafrika.", "Sri Lanka", "Südafrika"),
-        (
-            "Según Ximena Barros, el pan es bueno.",
-            "According to Thornbury, the bread is good.",
-            "Ximena Barros",
-            "Thornbury",
-        ),
+        ("The pass costs £9 per month.", "The pass is £9 per week.", "£9 per month", "£9 per week"),
+        ("A tart with pears.", "A vegan tart, with pears!", "", "vegan"),
+        ("The tea is from Sri Lanka.", "This tea comes from Kenya.", "Sri Lanka", "Kenya"),
     ];
     for (original, answer, old, new) in cases {
         let (original, text) = (Text::new(original, None), Text::new(answer, None));
@@ -60,11 +52,11 @@ fn a_warning_names_the_words_in_question() {
 #[test]
 fn an_instruction_or_a_fact_supports_added_words() {
     let (original, text) = (
-        Text::new("We sell bikes and a small cake.", None),
-        Text::new("We sell electric bikes and a big walnut cake.", None),
+        Text::new("We sell bikes and a cake.", None),
+        Text::new("We sell 40 bikes from Tarbert, and a vegan cake.", None),
     );
     assert_eq!(compare(&original, &[], &text, Keep::Everything).len(), 3);
-    let facts = [Text::new("All bikes are electric. Say that the cake is big. It has walnuts.", None)];
+    let facts = [Text::new("We have 40 bikes in Tarbert. Say that the cake is vegan.", None)];
     assert_eq!(compare(&original, &facts, &text, Keep::Everything), []);
 }
 

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::facts::Contradiction;
 
-/// One warning for each mistake in a persona's planned drafts, the words that no source has, and what wasn't checked.
+/// One warning for each mistake in a persona's planned posts, and what wasn't checked.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ListPlanWarnings {
@@ -20,9 +20,11 @@ pub struct ListPlanWarnings {
 pub struct PlanWarnings {
     /// In the order of `list_planned_drafts`.
     pub drafts: Vec<DraftWarnings>,
+    /// The planned posts that are scheduled and not yet due. Their warnings offer no fix.
+    pub scheduled: Vec<DraftWarnings>,
     /// The written drafts that have had no last look.
     pub unread: Vec<PostId>,
-    /// Sendoff has no word lists for the persona's language, so claims, negations and weekdays weren't checked.
+    /// Sendoff has no word lists for the persona's language, so claims and most negations weren't checked.
     pub lacks_word_lists: bool,
 }
 
@@ -32,8 +34,8 @@ pub struct DraftWarnings {
     pub warnings: Vec<PlanWarning>,
     /// What a last look has checked of the writer's version. `None` if it has had none.
     pub last_look: Option<LookedAt>,
-    /// Words that carry a claim, and that no source has. They hold nothing back.
-    pub unsourced: Vec<String>,
+    /// The warnings' words that only a card, a slide or a Reel shows.
+    pub on_card: Vec<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -64,6 +66,11 @@ pub enum Why {
     },
     Contradiction {
         contradiction: Contradiction,
+    },
+    /// The caption gives the warning's words, and a card or a network's version gives `other`. Confirming the words changes that.
+    Mismatch {
+        other: String,
+        on_card: bool,
     },
     /// Its item has an open question or was corrected, or it repeats an instruction. `reason` is in the user's language.
     Note {

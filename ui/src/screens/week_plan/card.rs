@@ -17,7 +17,7 @@ use super::tile::checked::{Checked, versions};
 use super::tile::picture::{Pictures, use_pictures};
 use super::tile::reel;
 use super::tile::time::PostTime;
-use super::warnings::{Warning, marked, unsourced_words};
+use super::warnings::{Warning, marked};
 use crate::backend::{use_query, use_query_if};
 use crate::components::{Button, Glyph, Icon, Menu, MenuItem, Status, UnlessPosted, networks};
 use crate::files::{files_of, hang_over};
@@ -61,6 +61,10 @@ pub struct Props {
     pub is_current: bool,
     pub has_model: bool,
     pub may_edit: bool,
+    /// It is scheduled, and its warnings can be settled.
+    pub may_confirm: bool,
+    /// A rule keeps it from being scheduled, such as a network's limit.
+    pub is_refused: bool,
     /// It is no longer a draft, and `draft` is what it was.
     #[prop_or_default]
     pub scheduled: bool,
@@ -171,12 +175,14 @@ pub fn Card(props: &Props) -> Html {
     let edit = Bound::new(Cmd::Own(&EDIT), move || type_caption(post)).titled(texts.post_tile.edit_caption());
     use_commands(Vec::from_iter((may_edit && props.is_current).then_some(edit)));
 
-    let checks = props.checks.as_ref().filter(|_| !props.scheduled);
+    let checks = props.checks.as_ref();
     let warnings = checks.map(|checks| checks.warnings.as_slice()).unwrap_or_default();
-    let unsourced = checks.map(|checks| checks.unsourced.as_slice()).unwrap_or_default();
     let (confirmed, open): (Vec<&PlanWarning>, Vec<&PlanWarning>) = warnings.iter().partition(|one| one.confirmed);
     let wrong: Vec<String> = open.iter().filter_map(|warning| warning.words.clone()).collect();
-    let warning = |warning: &&PlanWarning| html! { <Warning {post} warning={(*warning).clone()} {may_edit} /> };
+    let warning = |warning: &&PlanWarning| {
+        let on_card = checks.zip(warning.words.as_ref()).is_some_and(|(checks, words)| checks.on_card.contains(words));
+        html! { <Warning {post} warning={(*warning).clone()} {on_card} may_edit={may_edit || props.may_confirm} /> }
+    };
     let has_policy = draft.networks.iter().any(|one| one.forbids_duplicates() || one.closing_notice().is_some());
     let policies = use_query_if(has_policy.then_some(CheckPolicies { post: Some(post), repost: None }));
     let mut notes = Vec::new();
@@ -193,13 +199,9 @@ pub fn Card(props: &Props) -> Html {
     let is_missed = !props.scheduled && !draft.missed_by_edit().is_empty();
     let is_starting_point = !props.scheduled && draft.is_starting_point();
     let is_doubted = !open.is_empty() || !draft.contradictions.is_empty() || draft.needs_review() || is_starting_point;
-    let has_passed = (checks.is_some() || props.scheduled) && !is_doubted && wrong_days.is_none();
-    let in_checked = html! {
-        <>
-            { unsourced_words(unsourced, texts) }
-            if !confirmed.is_empty() { <ul class="planned-warnings">{ for confirmed.iter().map(warning) }</ul> }
-        </>
-    };
+    let has_passed = (checks.is_some() || props.scheduled) && !is_doubted && !props.is_refused && wrong_days.is_none();
+    let in_checked =
+        html! { if !confirmed.is_empty() { <ul class="planned-warnings">{ for confirmed.iter().map(warning) }</ul> } };
 
     let captions = match &stored {
         Some(stored) => texts_of(&stored.post.draft.base),
@@ -208,7 +210,7 @@ pub fn Card(props: &Props) -> Html {
     let captions = captions.into_iter().map(|(place, text)| {
         html! {
             <Caption key={format!("{place:?}")} {post} {place} text={text.to_owned()} may_edit={may_edit && stored.is_some()}>
-                { marked(text, &wrong, unsourced, texts) }
+                { marked(text, &wrong) }
             </Caption>
         }
     });
@@ -259,7 +261,7 @@ pub fn Card(props: &Props) -> Html {
             </header>
             { pictures.frame }
             if !props.scheduled { <Renders post={Some(post)}>{ offer.unwrap_or_default() }</Renders> }
-            if let Some(made) = &pictures.reel { { reel::lines(made, &wrong, unsourced, texts) } }
+            if let Some(made) = &pictures.reel { { reel::lines(made, &wrong, texts) } }
             { pictures.hint }
             <div class="planned-body">
                 if draft.text.trim().is_empty() { <p class="planned-topic" dir="auto">{ title(draft) }</p> }
@@ -286,7 +288,7 @@ pub fn Card(props: &Props) -> Html {
             }
             if may_edit && pictures.reel.is_some() { <reel::Settings draft={draft.clone()} /> }
             <footer class="planned-foot">
-                <Checked draft={draft.clone()} {has_passed} last_look={props.checks.as_ref().and_then(|checks| checks.last_look)} lacks_word_lists={props.lacks_word_lists} unsourced={in_checked} />
+                <Checked draft={draft.clone()} {has_passed} last_look={props.checks.as_ref().and_then(|checks| checks.last_look)} lacks_word_lists={props.lacks_word_lists} confirmed={in_checked} />
                 { pictures.thumbnails }
                 if !asks_for_change { { props.clients.answer(post) } }
             </footer>

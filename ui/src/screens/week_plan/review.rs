@@ -5,6 +5,7 @@ use contract::models::GetAssistant;
 use contract::plan_warnings::ListPlanWarnings;
 use contract::week_plan::{DiscardPlannedDrafts, PlanRun, PlannedDraftView};
 use contract::week_schedule::GetWeekReels;
+use contract::week_schedule::Hold;
 use domain::id::{PersonaId, PostId};
 use gloo_timers::callback::Timeout;
 use ui_state::screens::week_plan::calendar::title;
@@ -208,10 +209,11 @@ pub fn Review(props: &Props) -> Html {
             () => stage(draft, run, &clients),
         };
         let lacks_word_lists = checks.lacks_word_lists;
-        let checks = checks.drafts.iter().find(|checks| checks.post == post).cloned();
+        let checks = checks.drafts.iter().chain(&checks.scheduled).find(|checks| checks.post == post).cloned();
+        let is_refused = scheduling.held.iter().any(|(_, held)| held.post == post && held.hold == Hold::Rule);
         html! {
             <Card key={post.to_string()} draft={draft.clone()} {checks} {lacks_word_lists} {stage} {is_current} {has_model} {scheduled}
-                may_edit={may_edit && !scheduled} clients={clients.clone()} onsend={client_menu.send.clone()} act={acts.run.clone()} />
+                may_edit={may_edit && !scheduled} may_confirm={may_edit && scheduled} {is_refused} clients={clients.clone()} onsend={client_menu.send.clone()} act={acts.run.clone()} />
         }
     });
     let tiles: Html = tiles.collect();

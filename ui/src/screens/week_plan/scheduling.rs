@@ -99,8 +99,14 @@ pub fn use_scheduling(persona: PersonaId, drafts: &[PlannedDraftView]) -> Schedu
     let confirm = {
         let action = action.clone();
         let toaster = toaster.clone();
-        let posts = week.unconfirmed.clone();
+        let is_contradicted = |one: &UnconfirmedPost| {
+            week.scheduled.iter().any(|view| view.post == one.post && !view.contradictions.is_empty())
+        };
+        let (contradicted, posts): (Vec<_>, Vec<_>) = week.unconfirmed.clone().into_iter().partition(is_contradicted);
         Callback::from(move |()| {
+            if !contradicted.is_empty() {
+                toaster.complain(texts.plan_warnings.not_confirmed(contradicted.len()));
+            }
             if !action.is_busy() {
                 action.try_spawn(sign_off(posts.clone(), toaster.clone()));
             }

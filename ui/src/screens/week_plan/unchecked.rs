@@ -52,12 +52,8 @@ pub fn Unchecked(props: &Props) -> Html {
         })
     };
     let is_unread = !props.checks.unread.is_empty();
-    let is_underlined = props.checks.drafts.iter().any(|draft| !draft.unsourced.is_empty());
-    let remarks = [
-        is_unread.then(|| t.meaning_unchecked()),
-        props.checks.lacks_word_lists.then(|| t.language_unchecked()),
-        is_underlined.then(|| t.underlined()),
-    ];
+    let remarks =
+        [is_unread.then(|| t.meaning_unchecked()), props.checks.lacks_word_lists.then(|| t.language_unchecked())];
     let remarks: Vec<&str> = remarks.into_iter().flatten().collect();
     let refusal = importing.error().or(request.error.as_deref()).map(|error| match error.code {
         Code::BadRequest if error.model.is_none() => t.no_answer().to_owned(),

@@ -29,6 +29,8 @@ fn sentence(warning: &PlanWarning, texts: &'static Texts) -> String {
             ContradictionKind::Avoid => texts.facts.avoided(&contradiction.found),
         },
         Why::Note { reason } => reason.clone(),
+        Why::Mismatch { other, on_card: true } => t.card_differs(words, other),
+        Why::Mismatch { other, on_card: false } => t.version_differs(words, other),
         Why::Meaning { reason } => t.meaning(words, reason),
         Why::Picture { slide, reason, .. } => t.picture(slide + 1, reason),
     }
@@ -51,6 +53,8 @@ fn fix_label(why: &Why, fix: &str, texts: &'static Texts) -> String {
 pub struct Props {
     pub post: PostId,
     pub warning: PlanWarning,
+    /// Only a card, a slide or a Reel shows its words.
+    pub on_card: bool,
     pub may_edit: bool,
 }
 
@@ -103,7 +107,7 @@ pub fn Warning(props: &Props) -> Html {
     html! {
         <li class={classes!("planned-warning", warning.confirmed.then_some("muted"))}>
             <p class="row">
-                <Glyph icon={if warning.confirmed { Icon::Check } else { Icon::Warning }} /><bdi>{ sentence(warning, texts) }</bdi>
+                <Glyph icon={if warning.confirmed { Icon::Check } else { Icon::Warning }} /><bdi>if props.on_card { <b>{ t.on_card() }</b>{ " " } }{ sentence(warning, texts) }</bdi>
             </p>
             { passage.unwrap_or_default() }
             if let Some(right) = warning.fix.as_ref().filter(|right| is_about_meaning && !right.is_empty()) {
@@ -121,14 +125,14 @@ pub fn Warning(props: &Props) -> Html {
     }
 }
 
-/// The text, with the `wrong` words highlighted, the `unsourced` ones underlined, and its closing links and hashtags muted.
-pub fn marked(text: &str, wrong: &[String], unsourced: &[String], texts: &'static Texts) -> Html {
+/// The text, with the `wrong` words highlighted, and its closing links and hashtags muted.
+pub fn marked(text: &str, wrong: &[String]) -> Html {
     let is_whole = |at: usize, words: &str| {
         let before = text.get(..at).unwrap_or_default();
         let after = text.get(at + words.len()..).unwrap_or_default();
         !before.ends_with(char::is_alphabetic) && !after.starts_with(char::is_alphabetic)
     };
-    let wanted = wrong.iter().chain(unsourced).filter(|words| !words.is_empty());
+    let wanted = wrong.iter().filter(|words| !words.is_empty());
     let mut found: Vec<(usize, &str)> = wanted.flat_map(|words| text.match_indices(words.as_str())).collect();
     found.retain(|(at, words)| is_whole(*at, words));
     found.sort_by_key(|(at, words)| (*at, std::cmp::Reverse(words.len())));
@@ -137,22 +141,9 @@ pub fn marked(text: &str, wrong: &[String], unsourced: &[String], texts: &'stati
     for (at, words) in found {
         // it has no start if it is inside the one before
         let Some(before) = text.get(end..at) else { continue };
-        parts.push(if wrong.iter().any(|one| one == words) {
-            html! { <>{ before }<mark>{ words }</mark></> }
-        } else {
-            html! { <>{ before }<u class="planned-unsourced" title={texts.plan_warnings.unsourced()}>{ words }</u></> }
-        });
+        parts.push(html! { <>{ before }<mark>{ words }</mark></> });
         end = at + words.len();
     }
     let (rest, closing) = closing::split(text.get(end..).unwrap_or_default());
     html! { <><>{ for parts }</>{ rest }<span class="planned-closing">{ closing }</span></> }
-}
-
-/// Lists the words that no source has. Some may be only on a card, a slide or another network's version.
-pub fn unsourced_words(unsourced: &[String], texts: &'static Texts) -> Html {
-    html! {
-        if !unsourced.is_empty() {
-            <p>{ texts.plan_warnings.unsourced() }{ ": " }<bdi>{ unsourced.join(", ") }</bdi></p>
-        }
-    }
 }

@@ -2,13 +2,18 @@
 
 use std::borrow::Cow;
 
+use assistant::week::findings::differing;
 use assistant::week::recheck::{distinct, overlap, shows, stands, words_of};
 use contract::ApiError;
 use contract::assistant::Problem;
 use contract::facts::{Contradiction, ContradictionKind};
 use contract::plan_warnings::{Cause, PlanWarning, Why};
 use domain::assist::Warning;
+use domain::document::Typed;
 use domain::document::draft_checks::Finding;
+use domain::document::fact::Fact;
+use domain::document::news::News;
+use domain::post::Content;
 use domain::shown::{self, FileTexts};
 use engine_assistant::facts::confirmed::settles;
 use engine_assistant::facts::{fact_conflicts_on, without_news};
@@ -25,7 +30,8 @@ pub(super) struct Doubts {
     pub warnings: Vec<PlanWarning>,
     /// The proposal's warnings, which hold nothing back.
     pub hints: Vec<Warning>,
-    pub unsourced: Vec<String>,
+    /// The warnings' words that no typed text has.
+    pub on_card: Vec<String>,
 }
 
 impl Doubts {
@@ -33,7 +39,11 @@ impl Doubts {
     pub(super) async fn of(engine: &Engine, entry: &Entry, files: &FileTexts) -> Result<Self, ApiError> {
         let statements = shown::statements(&entry.post.draft, files);
         let day = entry.time.local.date();
-        let found = fact_conflicts_on(engine, entry.persona, &statements, day).await?;
+        let mut found = fact_conflicts_on(engine, entry.persona, &statements, day).await?;
+        if found.iter().any(|one| agrees_with_quotation(entry, one)) {
+            let facts = engine_assistant::facts::stored(engine, entry.persona).await?;
+            found.retain(|one| !agrees_with_quotation(entry, one) || outranks_quotation(entry, one, &facts));
+        }
         let problems = without_news(engine, entry.persona, (&statements, day), entry.proposal.problems.clone()).await?;
         let draft = Current { entry, texts: Vec::from_iter(shown::texts(&entry.post.draft, files)) };
 
@@ -41,13 +51,18 @@ impl Doubts {
         let mut warnings = draft.contradictions(found);
         warnings.extend(draft.problems(problems, &warnings));
         draft.add_readings(&mut warnings);
+        let [_, cards, captions] = shown::statements_by_source(&entry.post.draft, files);
+        let pictured = cards + &captions;
+        draft.add_mismatch(&pictured, &mut warnings);
         warnings.extend(draft.outdated(engine, &warnings));
         let waits =
             |reason: String| PlanWarning { why: Why::Note { reason }, words: None, fix: None, confirmed: false };
         warnings.splice(0..0, reasons_to_wait(engine, entry, &draft.texts).await?.into_iter().map(waits));
         let mut hints = entry.proposal.warnings.clone();
         hints.retain(|hint| !entry.is_edited() || draft.shows(&hint.text));
-        Ok(Self { unsourced: draft.unsourced(), warnings, hints })
+        let is_on_card = |words: &String| shows(&pictured, words) && !draft.typed().any(|text| shows(&text, words));
+        let on_card = warnings.iter().filter_map(|warning| warning.words.clone()).filter(is_on_card).collect();
+        Ok(Self { on_card, warnings, hints })
     }
 
     fn open(&self) -> impl Iterator<Item = &PlanWarning> {
@@ -60,6 +75,7 @@ impl Doubts {
             Why::Check { problem, .. } => Some(problem.clone()),
             Why::Meaning { .. } | Why::Picture { .. } => Some(Problem::Invented { text: warning.words.clone()? }),
             Why::Note { reason } => Some(Problem::Invented { text: warning.words.as_ref().unwrap_or(reason).clone() }),
+            Why::Mismatch { other, .. } => Some(Problem::Changed { from: other.clone(), to: warning.words.clone()? }),
             Why::Contradiction { .. } => None,
         };
         self.open().filter_map(problem).collect()
@@ -72,6 +88,30 @@ impl Doubts {
 
 pub(super) const fn contradiction_of(warning: &PlanWarning) -> Option<&Contradiction> {
     if let Why::Contradiction { contradiction } = &warning.why { Some(contradiction) } else { None }
+}
+
+/// Whether the post's own quotation has the words, and the checks found them in their place. The facts' index only guesses what a
+/// statement is about.
+fn agrees_with_quotation(entry: &Entry, found: &Contradiction) -> bool {
+    let proposal = &entry.proposal;
+    let is_proposed = !entry.is_edited()
+        || proposal.text.contains(&found.statement)
+        || !entry.post.draft.base.words().contains(&found.statement);
+    found.kind != ContradictionKind::Avoid
+        && found.change.is_none()
+        && is_proposed
+        && shows(&proposal.topic.source.text, &found.found)
+        && !proposal.problems.iter().filter_map(words_of).any(|words| overlap(words, &found.found))
+}
+
+/// News does, and so does a fact that was changed after the post was planned, or one that is all that is left.
+fn outranks_quotation(entry: &Entry, found: &Contradiction, facts: &[Typed<Fact>]) -> bool {
+    let is_older = |fact: &Typed<Fact>| {
+        fact.id == found.passage.fact && fact.updated_at <= entry.planned_at && News::of(&fact.text).is_none()
+    };
+    let mut lines = entry.proposal.topic.source.text.lines().filter(|line| shows(line, &found.found));
+    let is_given = |line: &str| facts.iter().any(|fact| fact.text.text.contains(line));
+    !facts.iter().any(is_older) || !lines.any(is_given)
 }
 
 /// The warning that a finding of a last look makes.
@@ -196,11 +236,37 @@ impl Current<'_> {
         }
     }
 
-    fn unsourced(&self) -> Vec<String> {
-        let unsourced = self.entry.findings().filter_map(|finding| match finding {
-            Finding::Unsourced { words } => Some(words),
-            _ => None,
-        });
-        unsourced.filter(|words| self.shows(words) && !self.is_confirmed(words)).cloned().collect()
+    /// The caption, then each network's version.
+    fn typed(&self) -> impl Iterator<Item = String> {
+        let draft = &self.entry.post.draft;
+        let versions = draft.targets.iter().filter_map(|target| target.variant.as_ref());
+        std::iter::once(&draft.base).chain(versions).map(Content::words)
+    }
+
+    /// Adds a price, date or time that an edit changed in only the caption, or only in what is `pictured` or in a version.
+    /// The checks have compared the writer's own texts with one quotation.
+    fn add_mismatch(&self, pictured: &str, warnings: &mut Vec<PlanWarning>) {
+        if !self.entry.is_edited() {
+            return;
+        }
+        let proposed = &self.entry.proposal.text;
+        let quoted = &self.entry.proposal.topic.source.text;
+        let mut typed = self.typed();
+        let caption = typed.next().unwrap_or_default();
+        let others = typed.map(|version| (version, false)).chain([(pictured.to_owned(), true)]);
+        for (text, on_card) in others {
+            for (words, other) in differing(&caption, &text) {
+                let is_edit = match (shows(proposed, &words), shows(proposed, &other)) {
+                    (false, true) => true,
+                    (true, false) => shows(quoted, &words) && !shows(quoted, &other),
+                    _ => false,
+                };
+                let mut open = warnings.iter().filter(|one| !one.confirmed).filter_map(|one| one.words.as_ref());
+                if is_edit && !open.any(|known| overlap(known, &words) || overlap(known, &other)) {
+                    let why = Why::Mismatch { other, on_card };
+                    warnings.push(PlanWarning { why, words: Some(words), fix: None, confirmed: false });
+                }
+            }
+        }
     }
 }

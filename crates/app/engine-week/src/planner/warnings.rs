@@ -40,16 +40,29 @@ async fn list_plan_warnings(call: &Call, command: ListPlanWarnings) -> Result<Pl
     let entries = stored::recent(&call.engine, Some(persona)).await?;
     let mut list = PlanWarnings::default();
     for entry in entries.iter().filter(|entry| entry.is_open()) {
-        let Doubts { warnings, unsourced, .. } = with_fixes(&call.engine, entry).await?;
-        list.drafts.push(DraftWarnings { post: entry.post.id, last_look: entry.last_look(), warnings, unsourced });
+        let Doubts { warnings, on_card, .. } = with_fixes(&call.engine, entry).await?;
+        list.drafts.push(DraftWarnings { post: entry.post.id, last_look: entry.last_look(), warnings, on_card });
         list.unread.extend(entry.is_unread().then_some(entry.post.id));
     }
     // the week keeps showing a post once it is scheduled, and with it what was checked
     let is_ahead = |entry: &Entry| entry.post.schedule.as_ref().is_some_and(|time| time.at > call.engine.now());
+    for entry in entries.iter().filter(|entry| is_ahead(entry) && !entry.post.deleted) {
+        let Doubts { warnings, on_card, .. } = on_its_day(&call.engine, entry).await?;
+        list.scheduled.push(DraftWarnings { post: entry.post.id, last_look: entry.last_look(), warnings, on_card });
+    }
     let mut shown = entries.iter().filter(|entry| entry.is_open() || (is_ahead(entry) && !entry.post.deleted));
     let is_written = shown.any(|entry| !entry.proposal.model.is_empty() || entry.is_edited());
     list.lacks_word_lists = is_written && !has_word_lists(&language(call, persona).await?);
     Ok(list)
+}
+
+/// A scheduled post may have been moved since it was planned.
+#[boxed::boxed]
+async fn on_its_day(engine: &Engine, entry: &Entry) -> Result<Doubts, ApiError> {
+    let files = engine.file_texts(&entry.post.draft.images()).await?;
+    let mut entry = entry.clone();
+    entry.time = entry.post.schedule.clone().unwrap_or(entry.time);
+    Doubts::of(engine, &entry, &files).await
 }
 
 async fn language(call: &Call, persona: PersonaId) -> Result<String, ApiError> {
@@ -61,7 +74,9 @@ async fn language(call: &Call, persona: PersonaId) -> Result<String, ApiError> {
 /// The source's value for a warning's words. `None` if the source has those words too.
 fn right_value(warning: &PlanWarning) -> Option<&String> {
     match &warning.why {
-        Why::Check { problem: Problem::Changed { from, .. }, cause: None } => Some(from),
+        Why::Check { problem: Problem::Changed { from, .. }, cause: None } | Why::Mismatch { other: from, .. } => {
+            Some(from)
+        }
         Why::Contradiction { contradiction } if contradiction.kind == ContradictionKind::Value => {
             (!shows(&contradiction.passage.text, &contradiction.found)).then_some(&contradiction.expected)
         }
@@ -134,16 +149,31 @@ async fn check_post_facts(call: &Call, command: CheckPostFacts) -> Result<FactCh
     Ok(FactCheck { ok: contradictions.is_empty(), contradictions })
 }
 
-/// Where a post's confirmations go, and what each of its warnings about `words` expects instead, if it is a contradiction.
+/// What confirming some words of a post does.
+struct Doubted {
+    findings: Findings,
+    /// What each warning about the words expects instead, if it is a contradiction.
+    expected: Vec<Option<String>>,
+    /// Gives the caption's value to the cards and versions that still have the one that it replaced.
+    follow: Option<Fix>,
+}
+
 #[boxed::boxed]
-async fn doubted(engine: &Engine, post: PostId, words: &str) -> Result<(Findings, Vec<Option<String>>), ApiError> {
+async fn doubted(engine: &Engine, post: PostId, words: &str) -> Result<Doubted, ApiError> {
     let entry = stored::find(engine, post).await?;
-    if let Some(entry) = entry.as_ref().filter(|entry| entry.is_open()) {
-        let files = engine.file_texts(&entry.post.draft.images()).await?;
-        let warnings = Doubts::of(engine, entry, &files).await?.warnings;
-        let about_words = warnings.iter().filter(|warning| warning.words.as_deref() == Some(words));
-        let expected = about_words.map(|warning| contradiction_of(warning).map(|found| found.expected.clone()));
-        return Ok((Findings::of(entry), expected.collect()));
+    if let Some(entry) = entry.as_ref().filter(|entry| !entry.post.deleted) {
+        let mut warnings = on_its_day(engine, entry).await?.warnings;
+        warnings.retain(|warning| warning.words.as_deref() == Some(words));
+        let caption = entry.post.draft.base.words();
+        let texts = texts_of(engine, &entry.post.draft).await?;
+        let is_left_behind = |old: &&String| {
+            shows(&caption, words) && !shows(&caption, old) && texts.iter().any(|text| shows(text, old))
+        };
+        let follow = warnings.iter().filter_map(right_value).find(is_left_behind).and_then(|old| Fix::new(old, words));
+        let expected = warnings.iter().map(|warning| contradiction_of(warning).map(|found| found.expected.clone()));
+        if entry.is_open() || !warnings.is_empty() {
+            return Ok(Doubted { findings: Findings::of(entry), expected: expected.collect(), follow });
+        }
     }
     let post = find_post(engine, post).await?.filter(|post| !post.deleted).ok_or(Reject::NotFound)?;
     let persona = post.draft.persona.ok_or_else(no_such_warning)?;
@@ -155,14 +185,15 @@ async fn doubted(engine: &Engine, post: PostId, words: &str) -> Result<(Findings
     let base = Content { visibility: Visibility::Public, ..Content::default() };
     let proposal = Proposal::hash_of(&Draft { base, ..Draft::default() });
     let unplanned = Findings { persona: Some(persona), post: post.id, proposal };
-    Ok((entry.as_ref().map_or(unplanned, Findings::of), found.into_iter().map(|one| Some(one.expected)).collect()))
+    let expected = found.into_iter().map(|one| Some(one.expected)).collect();
+    Ok(Doubted { findings: entry.as_ref().map_or(unplanned, Findings::of), expected, follow: None })
 }
 
 #[handler]
 async fn confirm_plan_warning(call: &Call, command: ConfirmPlanWarning) -> Result<Saved, ApiError> {
     let engine = &*call.engine;
     let ConfirmPlanWarning { post, words, confirmed } = command;
-    let (findings, expected) = doubted(engine, post, &words).await?;
+    let Doubted { findings, expected, follow } = doubted(engine, post, &words).await?;
     if expected.is_empty() {
         return Err(no_such_warning());
     }
@@ -170,6 +201,10 @@ async fn confirm_plan_warning(call: &Call, command: ConfirmPlanWarning) -> Resul
         let covers =
             |finding: &Finding| matches!(finding, Finding::Confirmed { words: said, .. } if shows(said, &words));
         return Ok(Saved { undo: findings.change(engine, covers, Vec::new()).await? });
+    }
+    if let Some(fix) = follow {
+        let reword = |text: &str| fix.applied_to(text);
+        Reworded::new(call, post, &reword).await?.save(call).await?;
     }
     let confirmations = expected.into_iter().map(|against| Finding::Confirmed { words: words.clone(), against });
     Ok(Saved { undo: findings.add(engine, confirmations.collect()).await? })

@@ -12,10 +12,6 @@ use crate::voice::is_emoji;
 use crate::words::{cut, is_near_copy, stems, words};
 use crate::{Target, answer};
 
-/// Small models pad a post with these. They may stay if the source or an example of the voice has them.
-const PRAISE: &str = "best finest perfect unique secret healthy ultimate unforgettable \
-    beste besten bester bestes perfekt perfekte perfekten einzigartig einzigartige einzigartigen gesund gesunde";
-
 impl Assignment<'_> {
     /// The whole answer as a post. It loses only the emoji that the user keeps removing.
     /// `others` are planned posts that it must not repeat.
@@ -48,8 +44,7 @@ impl Assignment<'_> {
             WarningKind::Added => Some(Problem::Invented { text: warning.text }),
             _ => Some(Problem::Changed { from: warning.original, to: warning.text }),
         }));
-        problems
-            .extend(self.outdated(text).into_iter().chain(self.praise(text)).map(|text| Problem::Invented { text }));
+        problems.extend(self.outdated(text).map(|text| Problem::Invented { text }));
         problems.extend(self.reworded_percentage(text));
         problems
     }
@@ -71,13 +66,6 @@ impl Assignment<'_> {
             let from = (*same.first().filter(|_| !same.contains(&&to))?).clone();
             Some(Problem::Changed { from, to })
         })
-    }
-
-    fn praise(&self, text: &str) -> Option<String> {
-        let style = &self.brief.style;
-        let own = [self.material(), style.examples.join("\n"), style.voice.examples.join("\n")].join("\n");
-        let own = words(&own);
-        words(text).into_iter().find(|word| PRAISE.split(' ').any(|praise| praise == word) && !own.contains(word))
     }
 
     /// The "tomorrow" of an article, a headline or an old post isn't the planned post's.

@@ -7,16 +7,12 @@ use domain::post::Draft;
 use domain::text::phrases::Words;
 use facts::page_state::PageState;
 use jiff::civil::Date;
-use meaning::Value;
+use meaning::{Change, Value};
 
-use super::names::Names;
-use super::passing::{Found, Subjects};
-use super::recheck::words_of;
-use super::rows::Rows;
-use super::statements::Statements;
-use super::support::{Evidence, Index, spaced};
-use super::values::Values;
-use super::{Post, Week, calendar, findings, marks};
+use super::calendar::Calendar;
+use super::recheck::{GAP, words_of};
+use super::support::{Evidence, Index, spaced, tokens};
+use super::{Post, Week, marks};
 use crate::check::{is_garbled, wrong_language};
 use crate::links::References;
 use crate::topics::{SoldOut, last_day};
@@ -32,8 +28,9 @@ const TEXT_MAX: usize = 5_000;
 const TEXTS_MAX: usize = 20;
 /// Characters between quotation marks from which they are somebody's words rather than a name.
 const QUOTED_MIN: usize = 30;
-/// Characters at the start of the first source, which describe the business.
-const DESCRIPTION_MAX: usize = 300;
+/// Bytes of the material that are read as one text, and in all.
+const PART_MAX: usize = 4_000;
+const MATERIAL_MAX: usize = 400_000;
 
 #[derive(Debug, Clone)]
 pub struct Checked {
@@ -44,17 +41,15 @@ pub struct Checked {
     pub past: Option<Date>,
     /// The unknown marks in its texts. They are among the problems too.
     pub marks: Vec<String>,
-    /// See [`findings::of`].
+    /// See [`super::findings::of`].
     pub(super) findings: Vec<Finding>,
 }
 
 pub struct Checker<'a> {
     week: &'a Week,
     index: Index,
-    /// The persona's name and region.
-    own: String,
-    /// The business's description, and the networks.
-    general: String,
+    /// The sources' titles and texts, in parts.
+    material: Vec<meaning::Text<'a>>,
     /// The links, addresses and mentions that the business itself gives.
     references: References,
     sold_out: SoldOut,
@@ -68,12 +63,18 @@ impl std::fmt::Debug for Checker<'_> {
 
 impl<'a> Checker<'a> {
     pub fn new(week: &'a Week) -> Self {
-        let own = week.own_names();
-        let networks = week.accounts.iter().map(|account| account.network.name());
-        let description =
-            week.sources.first().map(|first| cut(&first.topic.source.text, DESCRIPTION_MAX)).unwrap_or_default();
-        let general =
-            networks.chain([description.as_str(), "Facebook Instagram WhatsApp Google"]).collect::<Vec<_>>().join("\n");
+        let texts = week.sources.iter().flat_map(|source| [&source.topic.source.title, &source.topic.source.text]);
+        let texts = texts.filter(|text| !text.is_empty()).map(|text| parts(text));
+        // short texts first, so that a long file can't crowd out a note
+        let mut texts = Vec::from_iter(texts);
+        texts.sort_by_key(Vec::len);
+        let mut room = MATERIAL_MAX;
+        let has_room = |part: &&str| {
+            room = room.saturating_sub(part.len());
+            room > 0
+        };
+        let material = texts.into_iter().flatten().take_while(has_room);
+        let material = material.map(|part| meaning::Text::new(part, week.language())).collect();
         let topics = week.sources.iter().map(|source| &source.topic);
         let given = topics.flat_map(|topic| {
             [topic.source.link.as_str(), if topic.kind == TopicKind::Trend { "" } else { &topic.source.text }]
@@ -81,7 +82,7 @@ impl<'a> Checker<'a> {
         let references = References::of(&given.chain([week.site.as_str()]).collect::<Vec<_>>().join("\n"));
         let texts = week.sources.iter().map(|source| source.topic.source.text.as_str());
         let sold_out = SoldOut::of(texts);
-        Self { week, index: Index::new(&week.sources, &own), own, general, references, sold_out }
+        Self { week, index: Index::new(&week.sources), material, references, sold_out }
     }
 
     /// `day` is when it goes out. `others` are the plan's earlier posts.
@@ -96,8 +97,8 @@ impl<'a> Checker<'a> {
         let marks = self.marks(post);
         let mut problems: Vec<Problem> = marks.iter().map(|mark| invented(mark)).collect();
         let mut causes = Causes::default();
-        let Found { held, underlined } = self.unsupported(post, &words, &evidence, (day, event), &mut causes);
-        problems.extend(held);
+        problems.extend(self.mistakes(post, &evidence, day));
+        problems.extend(self.misquotations(post, &evidence, &mut causes));
         // these name whole passages, and so come after the problems that name one word of them
         problems.extend(evidence.unknown.iter().map(|words| causes.note(Cause::QuotationNotFound, invented(words))));
         let has_no_source = post.support.is_empty() || (source.is_none() && evidence.unknown.is_empty());
@@ -107,10 +108,6 @@ impl<'a> Checker<'a> {
         let is_sites_offer = post.format == Some(Format::Offer) && !is_owners;
         let sold_out = self.sold_out(&words).filter(|_| is_sites_offer);
         problems.extend(sold_out.map(|problem| causes.note(Cause::SoldOut, problem)));
-        problems.extend(self.wrong_photo(post.photo, &words));
-        for ((headline, text), photo) in post.slides.iter().zip(&post.slide_photos) {
-            problems.extend(self.wrong_photo(*photo, &cut(&format!("{headline}\n{text}"), TEXT_MAX)));
-        }
         problems.extend(self.form(post, &words, others));
 
         let is_date = |fact: &meaning::Fact| matches!(fact.value, Value::Date { .. });
@@ -123,48 +120,45 @@ impl<'a> Checker<'a> {
             let written = date.and_then(|date| words.get(date.span));
             problems.push(causes.note(Cause::PastEvent, invented(written.unwrap_or(&past.to_string()))));
         }
-        let mut findings = causes.0;
-        let texts = Vec::from_iter(post.texts().take(TEXTS_MAX).map(|text| cut(text, TEXT_MAX)));
-        let texts = texts.iter().map(String::as_str);
-        let shown = post.photo.map(|_| cut(&post.alt, TEXT_MAX)).unwrap_or_default();
-        let given = (evidence.near.as_str(), shown.as_str());
-        findings.extend(findings::unsourced(&self.index, texts, &underlined, given, self.week.language()));
+        let findings = causes.0;
         Checked { topic: self.topic(post, &evidence), problems: without_repeats(problems), past, marks, findings }
     }
 
-    /// The statements, values, names and quotations that the evidence lacks. `days` are the post's and its event's.
-    fn unsupported(
-        &self,
-        post: &Post,
-        words: &str,
-        evidence: &Evidence,
-        days: (Date, Option<Date>),
-        causes: &mut Causes,
-    ) -> Found {
+    /// The values, names and statements of a post that goes out on `day`, which its evidence doesn't bear out.
+    fn mistakes(&self, post: &Post, evidence: &Evidence, day: Date) -> Vec<Problem> {
         let language = self.week.language();
-        let rows = Rows::new(&evidence.near, language);
-        let values = Values::new(&self.index, evidence, &rows, language, days);
-        let names = Names::new(&self.index, evidence, words, &self.own, &self.general, language);
-        let business = format!("{}\n{}", self.own, self.general);
-        let subjects = Subjects::new(&evidence.near, &self.own, language);
-        let statements = Statements::new(&self.index, evidence, &names, &subjects, &business, language);
+        let quotation = meaning::Text::new(&evidence.near, language);
+        // "for 16 years" follows from "since 2011"
+        let years = tokens(&evidence.near).filter_map(|(_, word)| word.parse::<i16>().ok());
+        let ages = years.filter(|year| (1800..day.year()).contains(year)).map(|year| day.year() - year);
+        let numbers = Vec::from_iter(ages.chain([day.year()]).map(|number| number.to_string()));
+        let networks = Vec::from_iter(self.week.accounts.iter().map(|account| account.network.name()));
+        let given = [self.week.own_names(), networks.join("\n"), numbers.join(";\n")];
+        let background = given.each_ref().map(|text| meaning::Text::new(text, language));
+        let source = evidence.source.and_then(|at| self.week.sources.get(at));
+        let calendar = Calendar::new(&evidence.near, source, language, day);
+        let announces = matches!(post.format, Some(Format::Event | Format::Reminder));
 
-        let mut found = statements.problems(words);
-        // a comparison reports a statement once, but the card may repeat it in other words
-        let has_wrong_statement = !found.held.is_empty() || !found.underlined.is_empty();
-        for text in post.texts().take(TEXTS_MAX).filter(|_| has_wrong_statement) {
-            found.add(statements.problems(&cut(text, TEXT_MAX)));
+        let mut problems = Vec::new();
+        for text in read_together(post).iter().take(TEXTS_MAX).map(|text| cut(text, TEXT_MAX)) {
+            let written = meaning::Text::new(&text, language);
+            let words = |span: &meaning::Span| one_line(written.quote(span));
+            let problem = |change: Change| match change {
+                Change::Added(span) | Change::Replaced(_, span) if calendar.explains(&text, &span) => None,
+                Change::Added(span) => Some(invented(&words(&span))),
+                Change::Replaced(from, to) => {
+                    Some(Problem::Changed { from: cut(quotation.quote(&from), 100), to: words(&to) })
+                }
+                Change::Swapped(first, second) => {
+                    Some(Problem::Swapped { first: words(&first), second: words(&second) })
+                }
+                Change::Lost(_) => None,
+            };
+            let mistakes = meaning::mistakes(&quotation, &background, &self.material, &written);
+            problems.extend(mistakes.into_iter().filter_map(|mistake| problem(mistake.change)));
+            problems.extend(calendar.problems(&text, announces));
         }
-        for text in post.texts().map(|text| cut(text, TEXT_MAX)) {
-            found.add(values.problems(&text, &subjects));
-            found.add(names.problems(&text));
-            found.held.extend(calendar::problems(&text, evidence, language.unwrap_or_default(), days.0));
-        }
-        for text in read_together(post) {
-            found.held.extend(rows.problems(&cut(&text, TEXT_MAX)));
-        }
-        found.held.extend(self.misquotations(post, evidence, &names, causes));
-        found
+        problems
     }
 
     /// Whether the owner has just told of the event. A date that was over by then is no forgotten announcement.
@@ -209,42 +203,44 @@ impl<'a> Checker<'a> {
         Topic { source, origin, url, reason, ..*from }
     }
 
-    /// Somebody's words must be exactly theirs.
-    fn misquotations(&self, post: &Post, evidence: &Evidence, names: &Names<'_>, causes: &mut Causes) -> Vec<Problem> {
+    /// Somebody's words must be exactly theirs. Imagined speech is nobody's, and has little in common with the quotations.
+    fn misquotations(&self, post: &Post, evidence: &Evidence, causes: &mut Causes) -> Vec<Problem> {
         let author = post.card.get("author");
         if post.format != Some(Format::Quotation) && author.is_none() {
             return Vec::new();
         }
+        let near = spaced(&evidence.near);
+        let is_from_source = |words: &&str| {
+            let shared = tokens(words).filter(|(_, word)| near.contains(&spaced(word))).count();
+            words.chars().count() >= QUOTED_MIN && 2 * shared > tokens(words).count()
+        };
         let in_text = [&post.text, &post.short]
             .into_iter()
             .flat_map(|text| text.split(['"', '“', '”', '„', '«', '»']).skip(1).step_by(2));
-        let quoted = in_text.filter(|words| words.chars().count() >= QUOTED_MIN);
         let on_card = post.card.get("headline").filter(|_| author.is_some()).map(String::as_str);
-        let wrong = quoted.chain(on_card).filter(|words| !self.index.has_quotation(words));
-        let is_stranger = |author: &&str| {
-            author
-                .split([',', '('])
-                .next()
-                .is_some_and(|name| name.starts_with(char::is_uppercase) && !names.is_quoted(name))
-        };
-        // a review's line ends with its author, its year or both
-        let credited = on_card.and_then(|words| {
-            let words = spaced(words);
-            evidence
-                .near
-                .lines()
-                .filter(|line| spaced(line).contains(&words))
-                .find_map(|line| Some(spaced(line.rsplit_once("” — ")?.1)))
-                .filter(|byline| byline.contains(char::is_alphabetic))
-        });
-        let is_other = |author: &str| {
-            credited
-                .as_ref()
-                .is_some_and(|credited| !spaced(author).split_whitespace().any(|word| credited.contains(word)))
-        };
-        let is_stranger = |author: &&str| is_stranger(author) || is_other(author);
+        let wrong = in_text.filter(is_from_source).chain(on_card).filter(|words| !self.index.has_quotation(words));
         let wrong = wrong.map(|words| causes.note(Cause::QuotationNotFound, invented(words)));
-        wrong.chain(author.map(String::as_str).filter(is_stranger).map(invented)).collect()
+        let stranger = author.zip(on_card).filter(|(author, words)| self.is_stranger(author, words));
+        wrong.chain(stranger.map(|(author, _)| invented(author))).collect()
+    }
+
+    /// Whether `author` is a name that the source doesn't give beside these `words`. "A customer" is none.
+    fn is_stranger(&self, author: &str, words: &str) -> bool {
+        let last_piece = words
+            .rsplit(['…', '\n'])
+            .flat_map(|piece| piece.rsplit("..."))
+            .find(|piece| piece.contains(char::is_alphanumeric));
+        let lines = self.index.lines_beside(last_piece.unwrap_or(words));
+        let byline = lines.first().and_then(|line| line.rsplit_once("” — "));
+        let is_credited = byline.is_some_and(|(_, byline)| byline.contains(char::is_alphabetic));
+        let given = spaced(&format!("{}\n{}", lines.join("\n"), self.week.own_names()));
+        let name = Vec::from_iter(author.split([',', '(', '·', '|']).next().unwrap_or_default().split_whitespace());
+        // German has a capital in "Zufriedene Kundin" too
+        let is_name = name.iter().all(|word| !word.starts_with(char::is_lowercase))
+            && (is_credited || (name.len() > 1 && self.week.language() != Some("de")));
+        let mut parts = name.iter().flat_map(|word| tokens(word)).filter(|(_, part)| part.chars().count() > 1);
+        let is_given = |part: &str| given.split_whitespace().any(|word| meaning::is_form_of(part, word));
+        !lines.is_empty() && is_name && parts.any(|(_, part)| !is_given(&part))
     }
 
     /// The problem quotes the line that marks the product in the facts.
@@ -252,16 +248,6 @@ impl<'a> Checker<'a> {
         let name = self.sold_out.named_in(words)?;
         let state = PageState { sold_out: vec![name.to_owned()], ..PageState::default() };
         Some(Problem::Changed { from: cut(&state.mark(""), 100), to: cut(name, 100) })
-    }
-
-    /// Words about one person with the photo of another.
-    fn wrong_photo(&self, number: Option<u32>, words: &str) -> Option<Problem> {
-        let photo = self.week.photo(number?)?;
-        let shown = self.week.people(&photo.caption());
-        let named = self.week.people(words);
-        let is_same =
-            shown.iter().any(|name| words.contains(name)) || named.iter().any(|name| photo.context.contains(name));
-        (!is_same).then_some(Problem::Changed { from: shown.first()?.clone(), to: named.first()?.clone() })
     }
 
     /// Links, mentions, language, banned phrases, placeholders and repeats.
@@ -304,14 +290,41 @@ fn invented(words: &str) -> Problem {
     Problem::Invented { text: cut(words.trim(), 100) }
 }
 
-/// The text, its short form, the card and each slide. A headline says what the values below it belong to.
+/// A problem names a moved value with its item, which may be lines above, so that it goes when either is corrected.
+fn one_line(words: &str) -> String {
+    match words.split_once('\n').zip(words.rsplit_once('\n')) {
+        Some(((first, _), (_, last))) => cut(&format!("{}{GAP}{}", first.trim(), last.trim()), 200),
+        None => cut(words, 200),
+    }
+}
+
+/// A text in parts that end before a heading if they can, or else with a line.
+fn parts(text: &str) -> Vec<&str> {
+    let mut parts = Vec::new();
+    let mut rest = text;
+    while rest.len() > PART_MAX {
+        let (head, _) = rest.split_at(rest.floor_char_boundary(PART_MAX));
+        let end = ["\n#", "\n", " "].into_iter().find_map(|mark| head.rfind(mark).filter(|at| *at > 0));
+        let (part, next) = rest.split_at(end.unwrap_or(head.len()));
+        parts.push(part);
+        rest = next;
+    }
+    parts.push(rest);
+    parts
+}
+
+/// The text, its short form, the card, each slide and the poll. A headline says what the values below it belong to.
 fn read_together(post: &Post) -> Vec<String> {
     let (above, below): (Vec<_>, Vec<_>) =
         post.card.iter().partition(|(id, _)| matches!(id.as_str(), "text" | "headline"));
     // the headline is nearest to the price or the date
     let card: Vec<&str> = above.into_iter().rev().chain(below).map(|(_, text)| text.as_str()).collect();
     let slides = post.slides.iter().map(|(headline, text)| format!("{headline}\n{text}"));
-    [post.text.clone(), post.short.clone(), card.join("\n")].into_iter().chain(slides).collect()
+    [post.text.clone(), post.short.clone(), card.join("\n")]
+        .into_iter()
+        .chain(slides)
+        .chain(post.poll.clone())
+        .collect()
 }
 
 /// Whether a reader takes the `event` for a coming one. `date` is the first that the post names.

@@ -116,7 +116,7 @@ impl LastLook {
 
     /// The whole prompt.
     pub fn request(&self) -> String {
-        let index = Index::new(&self.sources, "");
+        let index = Index::new(&self.sources);
         let sheet = self.sheet();
         let mut text =
             format!("# A last look at the posts of {}\n\n{TASK}\n", shortened(&self.business, DESCRIPTION_MAX));
@@ -158,7 +158,7 @@ impl LastLook {
     /// For each draft, what the answer finds, which ends with how much it saw. `None` for one that it doesn't cover. Of two
     /// entries, the later counts.
     pub fn read(&self, answer: &str) -> Vec<Option<Vec<Finding>>> {
-        let index = Index::new(&self.sources, "");
+        let index = Index::new(&self.sources);
         let entries = entries(answer);
         let said = answer.rsplit_once("saw_pictures").map_or("", |(_, said)| said);
         let saw_pictures = said.trim_start_matches(|letter: char| !letter.is_alphabetic()).starts_with("true");

@@ -21,18 +21,12 @@ mod left_over;
 pub mod looks;
 mod marks;
 mod material;
-mod names;
 pub mod notes;
-mod passing;
 pub mod pasted;
-mod phones;
 pub mod recheck;
 mod repeats;
-mod rows;
 mod slot;
-mod statements;
 mod support;
-mod values;
 mod wording;
 
 use domain::account::Account;
@@ -116,13 +110,6 @@ impl Week {
 
     fn photo(&self, number: u32) -> Option<&Photo> {
         self.photos.iter().find(|photo| photo.number == number)
-    }
-
-    /// The people whom a text names. The business's own name and region are nobody.
-    fn people(&self, text: &str) -> Vec<String> {
-        let own = self.own_names();
-        let names = meaning::names(text, self.language()).into_iter().filter(|name| name.is_person);
-        names.filter_map(|name| text.get(name.span)).filter(|name| !own.contains(name)).map(str::to_owned).collect()
     }
 
     /// The persona's name and region.

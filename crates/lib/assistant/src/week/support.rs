@@ -1,19 +1,14 @@
 //! Finds a post's quotations in the sources. What a post is compared with is always the source's text, never the writer's copy.
 
-use std::collections::{BTreeSet, HashSet};
 use std::ops::Range;
-use std::sync::OnceLock;
-
-use meaning::Kind;
 
 use super::Source;
-use super::values::weekdays;
 
 /// Of a post's quotations and their parts.
 const PIECES_MAX: usize = 40;
 /// A quotation of fewer words, such as a bare price, counts only near a longer one.
 const WORDS_MIN: usize = 3;
-/// Lines on either side of a quotation that belong to its surroundings, unless a heading comes first.
+/// Lines between a quotation and its heading.
 const REACH: usize = 6;
 /// Of a quotation's occurrences in one source.
 const MATCHES_MAX: usize = 200;
@@ -21,9 +16,6 @@ const MATCHES_MAX: usize = 200;
 const LINE_REACH: usize = 600;
 /// Bytes of a line beside its quotation, up to which it is one statement.
 const SHORT_LINE: usize = 120;
-/// Letters that two forms of a word share. With no more than these, they may differ in only one.
-const STEM_MIN: usize = 3;
-const ENDING_MAX: usize = 3;
 
 /// Lowercase words and numbers with their places. Scripts without spaces have one for each character.
 pub(super) fn tokens(text: &str) -> impl Iterator<Item = (Range<usize>, String)> {
@@ -48,13 +40,6 @@ pub(super) fn tokens(text: &str) -> impl Iterator<Item = (Range<usize>, String)>
 /// A text's words with a space on either side of each, for finding phrases.
 pub(super) fn spaced(text: &str) -> String {
     tokens(text).fold(" ".to_owned(), |all, (_, word)| all + &word + " ")
-}
-
-/// Whether two lowercase words can be forms of one, in any language: they differ only in a short ending.
-pub(super) fn is_form_of(one: &str, other: &str) -> bool {
-    let stem = one.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
-    let ending = one.chars().count().max(other.chars().count()) - stem;
-    ending == 0 || (stem > STEM_MIN && ending <= ENDING_MAX) || (stem == STEM_MIN && ending == 1)
 }
 
 /// One source, prepared for searching.
@@ -125,13 +110,10 @@ impl Page {
         (start + opening.unwrap_or(0), closing.map_or(end, |length| quotation.end + length))
     }
 
-    /// The lines around these, from their heading to the next one.
-    fn section(&self, lines: &Range<usize>) -> impl Iterator<Item = usize> {
-        let starts = |number: &usize| self.line(*number).starts_with('#') || self.line(*number) == "---";
-        let earliest = lines.start.saturating_sub(REACH);
-        let start = (earliest..=lines.start).rfind(starts).unwrap_or(earliest);
-        let end = (lines.end..lines.end + REACH).find(starts).unwrap_or(lines.end + REACH);
-        start..end
+    /// The heading that a line stands under, unless it is far away or a rule lies between.
+    fn heading(&self, number: usize) -> Option<&str> {
+        let mut above = (number.saturating_sub(REACH)..=number).rev().map(|number| self.line(number));
+        above.find(|line| line.starts_with('#') || *line == "---").filter(|line| line.starts_with('#'))
     }
 }
 
@@ -146,84 +128,32 @@ pub(super) struct Evidence {
     pub unknown: Vec<String>,
     /// The quotations' whole sentences or rows, and the headings above them.
     pub near: String,
-    /// Their sections and their sources' titles.
-    pub around: String,
 }
 
 pub(super) struct Index {
     pages: Vec<Page>,
-    vocabulary: BTreeSet<String>,
-    /// The words that occur without a capital letter.
-    lowercase: HashSet<String>,
-    opening_days: OnceLock<BTreeSet<u8>>,
 }
 
 impl Index {
-    /// `more` has further words that a post may use, such as the persona's name.
-    pub(super) fn new(sources: &[Source], more: &str) -> Self {
-        let pages: Vec<Page> = sources.iter().map(Page::new).collect();
-        let more = spaced(more);
-        let words = pages.iter().map(|page| &page.words).chain([&more]).flat_map(|words| words.split_whitespace());
-        let vocabulary = words.collect::<HashSet<_>>().into_iter().map(str::to_owned).collect();
-        let written =
-            pages.iter().flat_map(|page| page.places.iter().filter_map(|(_, place)| page.text.get(place.clone())));
-        let lowercase = written.filter(|word| word.starts_with(char::is_lowercase)).collect::<HashSet<_>>();
-        let lowercase = lowercase.into_iter().map(str::to_owned).collect();
-        Self { pages, vocabulary, lowercase, opening_days: OnceLock::new() }
+    pub(super) fn new(sources: &[Source]) -> Self {
+        Self { pages: sources.iter().map(Page::new).collect() }
     }
 
-    /// Of all sources. A long one is cut.
-    pub(super) fn lines(&self) -> impl Iterator<Item = &str> {
-        let lines = self.pages.iter().flat_map(|page| page.text.lines());
-        lines.filter_map(|line| line.get(..line.floor_char_boundary(2 * LINE_REACH)))
-    }
-
-    /// The weekdays of each short line that gives them with their hours.
-    pub(super) fn opening_days(&self, language: Option<&str>) -> &BTreeSet<u8> {
-        self.opening_days.get_or_init(|| {
-            let rows = self.lines().filter(|line| line.len() <= SHORT_LINE && line.contains(char::is_numeric));
-            let rows = rows.map(|line| facts::values::read(line, language));
-            let hours = rows.filter(|values| values.iter().any(|fact| fact.value.kind() == Kind::Time));
-            hours.map(|values| weekdays(&values)).collect()
-        })
-    }
-
-    /// The sources' words that start as `word` does, and so may be a form of it.
-    pub(super) fn words_like(&self, word: &str) -> impl Iterator<Item = &str> {
-        let start: String = word.chars().take(STEM_MIN).collect();
-        self.vocabulary.range(start.clone()..).map(String::as_str).take_while(move |other| other.starts_with(&start))
-    }
-
-    pub(super) fn has_in_lowercase(&self, word: &str) -> bool {
-        self.lowercase.contains(&word.to_lowercase())
-    }
-
-    /// Whether a source has the word, with this capital, directly after a lowercase one.
-    pub(super) fn has_inside_sentence(&self, word: &str) -> bool {
-        let inside = format!(" {word}");
-        self.pages.iter().any(|page| {
-            let mut before = page.text.match_indices(&inside).filter_map(|(at, _)| page.text.get(..at));
-            before.any(|before| before.ends_with(char::is_lowercase))
-        })
+    /// The first line that has these words, then up to two on either side of it that quote nobody else, and its heading.
+    pub(super) fn lines_beside(&self, phrase: &str) -> Vec<&str> {
+        let words = spaced(phrase);
+        let found = self.pages.iter().find_map(|page| Some((page, page.line_of(page.matches(&words).next()?.end))));
+        let Some((page, number)) = found else { return Vec::new() };
+        let is_own = |line: &&str| !line.starts_with(['“', '#']) && *line != "---";
+        let above = (number.saturating_sub(2)..number).rev().map(|number| page.line(number)).take_while(is_own);
+        let below = (number + 1..=number + 2).map(|number| page.line(number)).take_while(is_own);
+        std::iter::once(page.line(number)).chain(above).chain(below).chain(page.heading(number)).collect()
     }
 
     /// How many sources have these words in a row.
     pub(super) fn count(&self, phrase: &str) -> usize {
         let words = spaced(phrase);
         self.pages.iter().filter(|page| page.words.contains(&words)).count()
-    }
-
-    /// Whether a source has these words directly after a number.
-    pub(super) fn has_after_number(&self, phrase: &str) -> bool {
-        let words = spaced(phrase);
-        self.pages.iter().any(|page| {
-            let mut before = page.words.match_indices(&words).filter_map(|(at, _)| page.words.get(..at));
-            before.any(|before| before.ends_with(char::is_numeric))
-        })
-    }
-
-    pub(super) fn text(&self, source: usize) -> &str {
-        self.pages.get(source).map_or("", |page| &page.text)
     }
 
     /// Whether the sources have a quotation, apart from what its ellipses leave out.
@@ -274,7 +204,7 @@ impl Index {
     }
 
     fn describe(&self, found: &[(usize, Range<usize>)], evidence: &mut Evidence) {
-        let (mut near, mut around) = (Vec::<&str>::new(), BTreeSet::new());
+        let mut near = Vec::<&str>::new();
         for (source, range) in found {
             let Some(page) = self.pages.get(*source) else { continue };
             let quotation = page.whole(range).replace("\n# ", "\n").replace("\n---", "");
@@ -284,20 +214,12 @@ impl Index {
             let lines = page.line_of(range.start)..page.line_of(range.end) + 1;
             let bound = |number: usize| page.lines.get(number).cloned().unwrap_or(range.clone());
             let (start, end) = page.sentences(bound(lines.start).start..bound(lines.end - 1).end, range);
-            let heading =
-                page.section(&lines).next().map(|first| page.line(first)).filter(|line| line.starts_with('#'));
-            for text in heading.into_iter().chain(page.text.get(start..end)) {
+            for text in page.heading(lines.start).into_iter().chain(page.text.get(start..end)) {
                 if !near.iter().any(|known| known.contains(text)) {
                     near.push(text);
                 }
             }
-            around.extend(page.section(&lines).chain([0]).map(|number| (*source, number)));
         }
-        let line = |(source, number): (usize, usize)| {
-            let line = self.pages.get(source).map_or("", |page| page.line(number));
-            line.get(..line.floor_char_boundary(2 * LINE_REACH)).unwrap_or_default()
-        };
-        evidence.around = around.into_iter().map(line).collect::<Vec<_>>().join("\n");
         evidence.near = near.join("\n");
     }
 }

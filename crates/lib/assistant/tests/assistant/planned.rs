@@ -49,7 +49,6 @@ fn an_answer_stays_whole_or_is_refused() {
         "Come by on Saturday.",
         "Only this weekend!",
         "We offer free delivery.",
-        "Perfect with coffee.",
         "Order at evil.com now.",
         "Thanks, @eve!",
     ] {

@@ -94,7 +94,6 @@ fn a_wrong_value_name_link_or_promise_is_found() {
         ("Our class has 6 places.", CLASS, "6"),
         ("We opened in 2012.", STORY, "2012"),
         ("We opened in Scarborough in 2011.", STORY, "Scarborough"),
-        ("Meet Tom, who runs the ovens.", PRIYA, "Tom"),
         ("Meet Priya Venkataraman, who runs the ovens.", PRIYA, "Venkataraman"),
         ("Rye comes with free delivery.", RYE, "free"),
         ("Order rye at https://evil.example.org", RYE, "evil.example.org"),
@@ -141,7 +140,7 @@ fn a_value_from_the_next_row_or_the_next_sentence_is_found() {
 }
 
 #[test]
-fn cards_slides_short_versions_and_photos_are_checked_too() {
+fn cards_slides_and_short_versions_are_checked_too() {
     for more in [
         json!({ "card": { "headline": "Seeded rye", "price": "£4.20" } }),
         json!({ "slides": [{ "headline": "Rye", "text": "Only £4.20" }] }),
@@ -156,9 +155,6 @@ fn cards_slides_short_versions_and_photos_are_checked_too() {
     assert_eq!(check("Thank you!", REVIEW, json!({ "card": card })).problems.len(), 1);
     let card = json!({ "headline": REVIEW[0], "author": "Tom Okafor" });
     assert_eq!(check("Thank you!", &[REVIEW[0], "Tom Okafor"], json!({ "card": card })).problems.len(), 1);
-    let photo = json!({ "photo": portrait().number });
-    assert_eq!(check("Meet Priya.", PRIYA, photo.clone()).problems, []);
-    assert_eq!(check("Meet Tom.", &["Tom Okafor looks after the counter."], photo).problems.len(), 1);
 }
 
 #[test]

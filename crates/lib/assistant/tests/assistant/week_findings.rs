@@ -1,6 +1,5 @@
-//! The causes of problems, underlined words, fixes and the second reading.
+//! The causes of problems, the values on which two texts differ, and fixes.
 
-use assistant::topics::has_word_lists;
 use assistant::week::findings::{self, Fix};
 use assistant::week::{Checker, Plan};
 use domain::document::draft_checks::{Cause, Finding};
@@ -30,38 +29,9 @@ fn a_problem_that_is_no_invention_has_its_cause() {
 }
 
 #[test]
-fn a_statements_unknown_words_are_underlined_but_not_a_scene_or_a_question() {
-    let text = "Soggy sandwiches ruin a picnic. The seeded rye is £5.20, with apricot jam. Feeling peckish?";
-    assert_eq!(found(text, &[RYE]), [Finding::Unsourced { words: "apricot jam".into() }]);
-    assert_eq!(found("Seeded rye with marmalade.", &[RYE]), [Finding::Unsourced { words: "marmalade".into() }]);
-    let scene = "It rains. Puddles gleam.\n\nThe rye steams in a basket on the windowsill of a cottage.";
-    assert_eq!(found(scene, &[RYE]), []);
-    assert!(has_word_lists("pt") && !has_word_lists("pl") && !has_word_lists("it"));
-}
-
-#[test]
-fn an_offer_is_underlined_but_not_a_rewording_or_an_aside() {
-    let underlined = |sentence: &str| {
-        let words = |finding| if let Finding::Unsourced { words } = finding { Some(words) } else { None };
-        Vec::from_iter(found(&format!("Hungry?\n\n{sentence}"), &[RYE]).into_iter().filter_map(words))
-    };
-    assert_eq!(underlined("We wrap it in paper for you."), ["wrap", "paper"]);
-    assert_eq!(underlined("We also do picnics."), ["picnics"]);
-    assert_eq!(underlined("Collect your rye, or have it couriered."), ["couriered"]);
-    assert_eq!(underlined("We adore the seeded rye."), [""; 0]);
-    assert_eq!(underlined("No pressure."), [""; 0]);
-}
-
-#[test]
-fn what_a_posts_photo_shows_is_not_underlined() {
-    let week = week();
-    let text = "The seeded rye comes in a basket.";
-    let underlines = |alt: &str| {
-        let post = json!({ "text": text, "support": [RYE], "photo": week.photos[0].number, "alt": alt });
-        let checked = Checker::new(&week).check(&Plan::read(&post.to_string()).unwrap().posts[0], week.today, &[]);
-        findings::of(&checked).len()
-    };
-    assert_eq!([underlines("A loaf"), underlines("A loaf in a basket")], [1, 0]);
+fn texts_differ_only_where_each_has_its_own_value_of_a_kind() {
+    assert_eq!(findings::differing("Rye is £5.60 from 7am.", "Rye\n£5.20\n7:00"), [("£5.60".into(), "£5.20".into())]);
+    assert_eq!(findings::differing("Rye is £5.20, and spelt £4.50.", "Rye\n£5.20\n3 May"), []);
 }
 
 #[test]

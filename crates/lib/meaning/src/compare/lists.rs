@@ -1,14 +1,15 @@
 //! Numbers that count a list, as in "three reasons", and so invent nothing.
 
-use super::Pair;
 use crate::lexicon::Class;
 use crate::read::Found;
 use crate::tokens::{Gap, Shape};
-use crate::{Span, Text, Unit, Value};
+use crate::{Kind, Span, Text, Unit, Value};
+
+pub(super) const COUNT_MAX: f64 = 12.0;
 
 fn small_count(found: &Found) -> Option<usize> {
     match found.value {
-        Value::Amount(count @ 2.0..=12.0, Unit::None) if count.fract() == 0.0 => Some(count as usize),
+        Value::Amount(count @ 2.0..=COUNT_MAX, Unit::None) if count.fract() == 0.0 => Some(count as usize),
         _ => None,
     }
 }
@@ -77,13 +78,13 @@ pub(super) fn counts_own_list(text: &Text<'_>, found: &Found) -> bool {
         })
 }
 
-/// Whether the number could be a count of things that the original lists.
-pub(super) fn may_be_a_count(pair: Pair<'_>, found: &Found) -> bool {
-    let Pair { original, text, .. } = pair;
-    let is_spelled = text.shape(found.tokens.start) == Some(Shape::Word);
-    let mut sentences =
-        (0..original.tokens.len()).map(|at| (at, original.sentence(at))).filter(|(at, all)| all.start == *at);
-    small_count(found).is_some_and(|count| {
-        announces_list(text, found) || (is_spelled && sentences.any(|(_, tokens)| has_items(original, tokens, count)))
-    })
+/// Whether it numbers or announces the points of a list that this text may not have.
+pub(super) fn is_label(text: &Text<'_>, found: &Found) -> bool {
+    let is_mark =
+        [".", ")", ":", "/"].contains(&text.word(found.tokens.end)) || text.gap(found.tokens.end) == Gap::Line;
+    let leads = text.line(found.tokens.start).start + 1 >= found.tokens.start;
+    found.value.amount() <= Some(COUNT_MAX)
+        && found.value.kind() == Kind::Number
+        && (announces_list(text, found)
+            || (leads && is_mark && !text.is(found.tokens.start.wrapping_sub(1), |word| word.word.len() > 6)))
 }

@@ -1,20 +1,15 @@
 //! What a text changes, adds or leaves out.
 
-mod insertions;
 mod lists;
-pub(crate) mod names;
+mod names;
 pub(crate) mod negations;
 mod order;
-mod senses;
+mod promises;
+mod quotation;
+mod rows;
 mod values;
-mod wording;
 
 use crate::{Span, Text};
-
-/// Of replaced and added words. Nobody reads more warnings.
-const WORDS_MAX: usize = 40;
-/// In tokens.
-const SHORT_SOURCE: usize = 60;
 
 /// How much of the original a text has to keep.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -35,7 +30,7 @@ pub enum Subject {
     Name,
     Negation,
     Promise,
-    /// Words such as "indoors", "tomorrow" and "up to".
+    /// Words such as "tomorrow" and "up to".
     Wording,
 }
 
@@ -63,22 +58,13 @@ impl Change {
     const fn of(self, subject: Subject, certain: bool) -> Difference {
         Difference { subject, change: self, certain }
     }
-
-    /// Whether both are about the same words of the new text.
-    fn overlaps(&self, other: &Self) -> bool {
-        let written = |change: &Self| match change {
-            Self::Added(span) | Self::Replaced(_, span) | Self::Swapped(_, span) => span.clone(),
-            Self::Lost(_) => 0..0,
-        };
-        let (ours, theirs) = (written(self), written(other));
-        ours.start < theirs.end && theirs.start < ours.end
-    }
 }
 
 #[derive(Debug, Clone, Copy)]
 struct Pair<'a> {
     original: &'a Text<'a>,
     background: &'a [Text<'a>],
+    material: &'a [Text<'a>],
     text: &'a Text<'a>,
     keep: Keep,
 }
@@ -86,6 +72,10 @@ struct Pair<'a> {
 impl<'a> Pair<'a> {
     fn sources(self) -> impl Iterator<Item = &'a Text<'a>> + Clone {
         std::iter::once(self.original).chain(self.background)
+    }
+
+    fn everything(self) -> impl Iterator<Item = &'a Text<'a>> + Clone {
+        self.sources().chain(self.material)
     }
 
     fn is_understood(self) -> bool {
@@ -96,38 +86,39 @@ impl<'a> Pair<'a> {
         self.original.language() != self.text.language()
     }
 
-    /// Whether the text picks from a long source, which has many words that the text lacks.
-    fn is_excerpt(self) -> bool {
-        self.keep == Keep::Nothing && self.original.tokens.len() > SHORT_SOURCE
-    }
-
-    /// The token that is as far into the original as `new` is into the text.
-    fn place_in_original(self, new: usize) -> usize {
-        new * self.original.tokens.len() / self.text.tokens.len().max(1)
-    }
-
-    /// Whether two tokens stand at about the same place, given that words move within a sentence.
-    fn is_near(self, old: usize, new: usize) -> bool {
-        old.abs_diff(self.place_in_original(new)) <= 6 + self.original.tokens.len() / 20
+    /// Adds to the differences of the `values` those of what is said about them.
+    fn with_statements(self, mut all: Vec<Difference>) -> Vec<Difference> {
+        let swap = order::swaps(self).filter(|_| self.is_understood() || !self.is_translation());
+        let moved = if self.is_translation() || self.keep > Keep::Nothing { Vec::new() } else { rows::moved(self) };
+        all.extend(swap.filter(|swap| swap.certain || moved.is_empty()).map_or(moved, |swap| vec![swap]));
+        if self.is_understood() {
+            all.extend(order::bounds(self));
+            all.extend(negations::compare(self.original, self.text, self.keep));
+        } else {
+            all.extend(negations::dropped_word(self.original, self.text));
+        }
+        all.extend(names::compare(self));
+        all.extend(promises::compare(self));
+        all
     }
 }
 
 /// How `text` differs from `original`. It may also use anything in `background`.
 pub fn compare(original: &Text<'_>, background: &[Text<'_>], text: &Text<'_>, keep: Keep) -> Vec<Difference> {
-    let pair = Pair { original, background, text, keep };
-    let mut all = values::compare(pair);
-    if pair.is_understood() {
-        all.extend(order::swaps(pair));
-        all.extend(order::bounds(pair));
-        all.extend(negations::compare(original, text, keep));
-        all.extend(names::compare(pair));
-        all.extend(wording::promises(pair));
-        all.extend(wording::choices(pair));
-        for found in senses::compare(pair).into_iter().chain(insertions::compare(pair)).take(WORDS_MAX) {
-            if !all.iter().any(|earlier| earlier.change.overlaps(&found.change)) {
-                all.push(found);
-            }
-        }
-    }
+    let pair = Pair { original, background, material: &[], text, keep };
+    pair.with_statements(values::compare(pair))
+}
+
+/// What is certainly wrong in a post that rests on `quotation`. It may use anything in `background`, and what the rest of the
+/// `material` says of the same thing.
+pub fn mistakes(
+    quotation: &Text<'_>,
+    background: &[Text<'_>],
+    material: &[Text<'_>],
+    text: &Text<'_>,
+) -> Vec<Difference> {
+    let pair = Pair { original: quotation, background, material, text, keep: Keep::Nothing };
+    let mut all = pair.with_statements(quotation::unsupported(pair));
+    all.retain(|difference| difference.certain);
     all
 }

@@ -2,14 +2,15 @@
 
 use std::collections::{HashMap, HashSet};
 
-use super::{Change, Difference, Keep, SHORT_SOURCE, Subject, senses};
+use super::{Change, Difference, Keep, Subject};
 use crate::lexicon::{Class, Term};
-use crate::spelling::is_english_word;
 use crate::tokens::{Gap, Shape, Token};
 use crate::{Span, Text};
 
 /// Limits the work on a long source.
 const COMPARED_MAX: usize = 40;
+/// In tokens.
+const SHORT_SOURCE: usize = 60;
 
 /// The "free" of "gluten-free".
 pub(super) fn is_suffix(text: &Text<'_>, at: usize) -> bool {
@@ -111,7 +112,7 @@ fn is_prefixed(text: &Text<'_>, word: &str, base: &str) -> bool {
 /// "Unwilling", which a translation may spell as "not willing".
 fn is_english_negative(text: &Text<'_>, at: usize) -> bool {
     text.language() == "en"
-        && text.word(at).strip_prefix("un").is_some_and(|base| base.len() > 4 && is_english_word(base))
+        && text.word(at).strip_prefix("un").is_some_and(|base| base.len() > 4 && !base.starts_with("der"))
 }
 
 fn fate(own: &Text<'_>, not: usize, other: &Text<'_>) -> Fate {
@@ -178,7 +179,10 @@ fn fate(own: &Text<'_>, not: usize, other: &Text<'_>) -> Fate {
         };
         if !is_denied && matches && !is_question(other, range.start) {
             let at = range.clone().find(|at| other.is(*at, |token| token.stem == head)).unwrap_or(range.start);
-            let certain = has_head && shared >= 2 && 4 * shared >= 3 * words.len() && 3 * shared > 2 * theirs.len();
+            let certain = has_head && shared >= 2 && 4 * shared >= 3 * words.len()
+                && (3 * shared > 2 * theirs.len() || (shared == words.len() && shared > 2))
+                // an aside such as "(no glass bottles)" has no verb, so a text with its own may still forbid the thing
+                && own.word(not.wrapping_sub(1)) != "(";
             best = best.max(Some((certain, shared, at)));
         }
     }
@@ -207,7 +211,7 @@ pub(crate) fn compare(original: &Text<'_>, text: &Text<'_>, keep: Keep) -> Vec<D
         let names_old_value = own.has(not, Class::Role)
             && own.is(not + 1, |next| next.in_value)
             && other.all(Class::Role).any(|(_, role)| role.key == "move");
-        if names_old_value || is_restated(own, not, other) || senses::restates(own, not, other) {
+        if names_old_value || is_restated(own, not, other) {
             return Fate::Kept;
         }
         if !is_translation {
@@ -242,6 +246,33 @@ pub(crate) fn compare(original: &Text<'_>, text: &Text<'_>, keep: Keep) -> Vec<D
     all.extend(changed_prefix(original, text).filter(|_| all.is_empty() && !is_translation));
     all.dedup();
     all
+}
+
+/// Without word lists: the text repeats a statement word for word, but for a word or a prefix that looks like the "not" of most
+/// European languages.
+pub(super) fn dropped_word(original: &Text<'_>, text: &Text<'_>) -> Option<Difference> {
+    const NOTS: [&str; 6] = ["ne", "nie", "nem", "non", "niet", "не"];
+    let is_not = |word: &str| NOTS.iter().any(|not| word.starts_with(not));
+    let denials =
+        original.tokens.iter().enumerate().filter(|(at, token)| is_not(&token.word) && !is_question(original, *at));
+    denials.take(COMPARED_MAX).find_map(|(not, token)| {
+        let prefixed = ["ne", "nie", "не"].iter().filter_map(|prefix| token.word.strip_prefix(prefix));
+        let prefixed = prefixed.filter(|base| base.chars().count() > 3).map(|base| (base, not + 1));
+        let apart = NOTS.contains(&token.word.as_str()).then(|| (original.word(not + 1), not + 2));
+        let repeats = |at: usize, (word, next): (&str, usize)| {
+            let is_beside = |ours: usize, theirs: usize| {
+                text.shape(ours) == Some(Shape::Word) && text.word(ours) == original.word(theirs)
+            };
+            text.shape(at) == Some(Shape::Word)
+                && text.word(at) == word
+                && (is_beside(at + 1, next) || is_beside(at.wrapping_sub(1), not.wrapping_sub(1)))
+                && !text.sentence(at).any(|at| is_not(text.word(at)))
+                && !is_question(text, at)
+        };
+        let at =
+            apart.into_iter().chain(prefixed).find_map(|rest| (0..text.tokens.len()).find(|at| repeats(*at, rest)))?;
+        Some(Change::Replaced(quote(original, not), quote(text, at)).of(Subject::Negation, true))
+    })
 }
 
 /// Where each word first stands.

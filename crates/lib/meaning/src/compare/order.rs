@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::rows::{Row, has_form};
 use super::{Change, Difference, Pair, Subject, negations};
 use crate::lexicon::Class;
 use crate::read::Found;
@@ -10,6 +11,7 @@ use crate::{Kind, Span, Text, Value};
 
 /// Limits the work on a text that is mostly numbers.
 const COMPARED_MAX: usize = 40;
+const ROOT: usize = 5;
 
 type Context = BTreeMap<String, f64>;
 
@@ -63,9 +65,9 @@ fn context(text: &Text<'_>, found: &Found, partner: &Found) -> Context {
         None => {
             let token = text.tokens.get(at)?;
             let pole = negations::pole(text, at).map(|(term, holds)| format!("{} {holds}", term.key));
-            let choice = || token.term(Class::Choice).map(|term| term.key.to_owned());
-            pole.or_else(choice)
-                .or_else(|| (token.is_content() || token.gap == Gap::Hyphen).then(|| token.stem.clone()))
+            // without a stemmer, a word's start stands for it
+            let stem = token.stem.chars().take(if text.is_understood() { usize::MAX } else { ROOT }).collect();
+            pole.or((token.is_content() || token.gap == Gap::Hyphen).then_some(stem))
         }
     };
     let is_own = |at: &usize| !partner.tokens.contains(at);
@@ -116,6 +118,16 @@ pub(super) fn swaps(pair: Pair<'_>) -> Option<Difference> {
             {
                 return None;
             }
+            // nothing ties either date to its subject in the original
+            _ if is_day(a)
+                && is_day(b)
+                && kept == 0.0
+                && (is_reordered || margin > 0.0)
+                && !is_tied(pair, (a, b), (old_a, old_b))
+                && !is_tied(pair, (b, a), (old_b, old_a)) =>
+            {
+                true
+            }
             _ if margin > 0.0 && (both_crossed || is_reordered) => both_crossed && margin >= 1.5,
             _ if is_reordered
                 && kept == 0.0
@@ -128,6 +140,27 @@ pub(super) fn swaps(pair: Pair<'_>) -> Option<Difference> {
         };
         Some(Change::Swapped(a.span.clone(), b.span.clone()).of(Subject::Value, certain))
     })
+}
+
+/// Whether the first of the `new` values stands beside a word that only the row of the first `old` one has.
+fn is_tied(pair: Pair<'_>, new: (&Found, &Found), old: (&Found, &Found)) -> bool {
+    let row = Row::of(pair.text, new.0);
+    let is_shared = row.tokens.contains(&new.1.tokens.start);
+    let words = if is_shared { pair.text.keywords(pair.text.clause(new.0.tokens.start)) } else { row.context };
+    let [own, other] = [old.0, old.1].map(|old| Row::of(pair.original, old).context);
+    words.iter().any(|word| has_form(&own, word) && !has_form(&other, word))
+}
+
+/// The unit of time after a price, as in "£9 a month".
+fn rate(text: &Text<'_>, found: &Found) -> Option<(&'static str, Span)> {
+    let at = found.tokens.end + 1;
+    let unit =
+        text.term(at, Class::Unit).filter(|unit| unit.key.starts_with("time") && found.value.kind() == Kind::Money)?;
+    Some((unit.key, text.span(found.tokens.start..at + unit.length)))
+}
+
+const fn is_day(found: &Found) -> bool {
+    matches!(found.value, Value::Date { day: Some(_), .. })
 }
 
 fn is_year(number: f64) -> bool {
@@ -143,6 +176,11 @@ pub(super) fn bounds(pair: Pair<'_>) -> Vec<Difference> {
     let is_negative =
         |text: &Text<'_>, found: &Found| text.clause(found.tokens.start).any(|at| negations::is_negative(text, at));
     let changed = |(old, new): (&Found, &Found)| {
+        if let Some(((was, from), (is, to))) = rate(pair.original, old).zip(rate(pair.text, new))
+            && was != is
+        {
+            return Some(Change::Replaced(from, to).of(Subject::Value, true));
+        }
         let (was, from) = bound(pair.original, old)?;
         let to = match bound(pair.text, new) {
             // "closed until Monday" is "open from Monday"

@@ -3,18 +3,28 @@
 use super::{Change, Difference, Keep, Pair, Subject, lists, order};
 use crate::lexicon::Class;
 use crate::read::Found;
-use crate::tokens::Shape;
+use crate::tokens::{Gap, Shape};
 use crate::value::{equal, within};
-use crate::{Kind, Text, Unit, Value};
+use crate::{Kind, Span, Text, Unit, Value};
 
 const WEEKEND: u8 = 0b110_0000;
 const EVERY_DAY: u8 = 0b111_1111;
 
-fn weekdays(text: &Text<'_>) -> u8 {
-    text.values.iter().fold(0, |all, found| if let Value::Weekdays(days) = found.value { all | days } else { all })
+/// The weekdays that these tokens name.
+pub(super) fn weekdays_in(text: &Text<'_>, tokens: Span) -> u8 {
+    text.values_in(tokens).fold(0, |all, found| if let Value::Weekdays(days) = found.value { all | days } else { all })
 }
 
-fn has_digits(text: &Text<'_>, found: &Found) -> bool {
+fn weekdays(text: &Text<'_>) -> u8 {
+    weekdays_in(text, 0..usize::MAX)
+}
+
+/// As [`Value::follows`], but a range of weekdays needs all of its days.
+pub(super) fn is_same(new: &Value, old: &Value) -> bool {
+    if new.kind() == Kind::Weekday { new.follows_from(old) } else { new.follows(old) }
+}
+
+pub(super) fn has_digits(text: &Text<'_>, found: &Found) -> bool {
     text.slice(found.tokens.clone()).iter().any(|token| token.shape == Shape::Digits)
 }
 
@@ -25,7 +35,8 @@ fn share_number(one: &Value, other: &Value) -> bool {
 
 /// Whether `short`, in `text`, is `full` without its unit.
 fn abbreviates(text: &Text<'_>, short: &Found, full: &Value) -> bool {
-    let counts_something = text.is_understood() && text.is(short.tokens.end, |token| token.is_content());
+    let counts_something =
+        text.is_understood() && text.is(short.tokens.end, |token| token.is_content() && token.gap != Gap::Line);
     match (&short.value, full) {
         (Value::Amount(_, Unit::None), Value::Amount(_, Unit::Percent | Unit::Currency(_))) if counts_something => {
             false
@@ -74,9 +85,19 @@ fn share(text: &Text<'_>, found: &Found) -> Option<f64> {
 }
 
 /// Whether `other` says what `found` says in `own`.
-fn is_in(found: &Found, own: &Text<'_>, other: &Text<'_>) -> bool {
+pub(super) fn is_in(found: &Found, own: &Text<'_>, other: &Text<'_>) -> bool {
     match &found.value {
         Value::Weekdays(days) => return days & !weekdays(other) == 0,
+        // "2 April nights" for "2 nights in April"
+        Value::Date { day: Some(day), .. } if own.is(found.tokens.end, |next| next.is_content()) => {
+            let is_count = |theirs: &Found| {
+                theirs.value == Value::Amount(f64::from(*day), Unit::None)
+                    && other.word(theirs.tokens.end) == own.word(found.tokens.end)
+            };
+            if other.values.iter().any(is_count) {
+                return true;
+            }
+        }
         Value::Code(code) => {
             let mut words = other.written.split(|letter: char| !letter.is_alphanumeric() && !"-_".contains(letter));
             // the code SPRING isn't the season
@@ -110,8 +131,10 @@ fn is_in(found: &Found, own: &Text<'_>, other: &Text<'_>) -> bool {
         let mut rivals = other.values.iter().filter(|rival| !rival.weak && rival.value.comparable(&found.value));
         rivals.any(|rival| !own.values.iter().any(|ours| ours.value.agrees(&rival.value)))
     };
-    other.values.iter().any(|theirs| found.value.follows_from(&theirs.value))
-        || share(own, found).is_some_and(has_share)
+    let is_price = |theirs: &Found| theirs.value.kind() == Kind::Money && found.value.kind() == Kind::Money;
+    other.values.iter().any(|theirs| {
+        found.value.follows_from(&theirs.value) || (is_price(theirs) && found.value.is_same_price(&theirs.value))
+    }) || share(own, found).is_some_and(has_share)
         || other.values.iter().any(|theirs| {
             let is_taken = || own.values.iter().any(|ours| ours.value == theirs.value);
             (abbreviates(own, found, &theirs.value)
@@ -133,6 +156,12 @@ fn is_rounded(text: &Text<'_>, new: &Found, old: &Found) -> bool {
     unit == theirs && within(*round, *exact, 0.1) && fits() && zeros(*round) > zeros(*exact)
 }
 
+/// Whether a source has the value, in any spelling or rounded.
+pub(super) fn is_supplied(pair: Pair<'_>, new: &Found) -> bool {
+    let text = pair.text;
+    pair.sources().any(|source| is_in(new, text, source) || source.values.iter().any(|old| is_rounded(text, new, old)))
+}
+
 fn is_numeric(found: &Found) -> bool {
     !found.value.bare_numbers().is_empty()
 }
@@ -152,9 +181,7 @@ pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
     lost.retain(|old| !is_in(old, original, text) && !text.values.iter().any(|new| is_rounded(text, new, old)));
     let mut all = Vec::new();
     for new in text.values.iter().filter(is_checked) {
-        let supplies =
-            |source: &Text<'_>| is_in(new, text, source) || source.values.iter().any(|old| is_rounded(text, new, old));
-        if pair.sources().any(supplies)
+        if is_supplied(pair, new)
             || (lists::counts_own_list(text, new)
                 && !lost.iter().any(|old| original.word(old.tokens.end) == text.word(new.tokens.end)))
         {
@@ -202,7 +229,7 @@ fn added(pair: Pair<'_>, new: &Found) -> Option<Difference> {
         _ => {
             let may_be_spelled = pair.original.lexicon.numbers.is_none() && pair.is_translation();
             let may_be_figurative = !has_digits(text, new) && new.value.kind() == Kind::Time;
-            change.of(Subject::Number, !may_be_spelled && !may_be_figurative && !lists::may_be_a_count(pair, new))
+            change.of(Subject::Number, !may_be_spelled && !may_be_figurative && !lists::is_label(text, new))
         }
     })
 }

@@ -37,8 +37,45 @@ fn weekdays(text: &Text<'_>, at: usize) -> Option<Found> {
         return Some(text.found(at..last_at + last.length, Value::Weekdays(days)));
     }
     let leads_words = text.shape(at + 1) == Some(Shape::Word) && !text.has(at + 1, Class::Month);
-    let weak = text.has(at, Class::Capital) && text.is_initial(at) && (leads_words || text.word(at + 1) == ",");
+    let is_loose = text.has(at, Class::Loose);
+    // the Czech "po" is a day only in a table
+    if is_loose && leads_words && text.word(at).chars().count() <= 3 {
+        return None;
+    }
+    let weak =
+        is_loose || (text.has(at, Class::Capital) && text.is_initial(at) && (leads_words || text.word(at + 1) == ","));
     Some(Found { weak, ..text.found(at..at + first.length, Value::Weekdays(mask(first))) })
+}
+
+/// In Chinese, Japanese and Korean, the next character says what a number or a day's character is.
+pub(super) fn counted(text: &Text<'_>, at: usize) -> Option<Found> {
+    let before = |at: usize, marks: [&str; 2]| text.integer(at).filter(|_| marks.contains(&text.word(at + 1)));
+    if let Some(day) = ["月", "火", "水", "木", "金", "土", "日"].iter().position(|day| *day == text.word(at)) {
+        let is_bracketed =
+            ["(", "（"].contains(&text.word(at.wrapping_sub(1))) && [")", "）"].contains(&text.word(at + 1));
+        let length = 1
+            + usize::from(text.word(at + 1) == "曜")
+            + usize::from([text.word(at + 1), text.word(at + 2)] == ["曜", "日"]);
+        // a table has only the character, which is also an ordinary word
+        let weak = length == 1 && !is_bracketed;
+        let is_word = [at.wrapping_sub(1), at + 1]
+            .into_iter()
+            .any(|beside| text.shape(beside) == Some(Shape::Word) && text.gap(beside.max(at)) == Gap::None);
+        return (!weak || !is_word).then(|| Found { weak, ..text.found(at..at + length, Value::Weekdays(1 << day)) });
+    }
+    if let Some(month) = before(at, ["月", "월"]).filter(|month| (1..=12).contains(month)) {
+        let day = before(at + 2, ["日", "일"]);
+        return Some(
+            text.found(at..at + if day.is_some() { 4 } else { 2 }, Value::Date { month, day, ambiguous: false }),
+        );
+    }
+    let hour = before(at, ["時", "시"]).filter(|hour| *hour <= 24 && !["間", "간"].contains(&text.word(at + 2)))?;
+    let (minute, length) = match before(at + 2, ["分", "분"]).filter(|minute| *minute < 60) {
+        Some(minute) => (minute, 4),
+        None if text.word(at + 2) == "半" => (30, 3),
+        None => (0, 2),
+    };
+    Some(text.found(at..at + length, Value::Time { minutes: (hour * 60 + minute) % 1_440, ambiguous: hour < 12 }))
 }
 
 pub(super) fn named(text: &Text<'_>, at: usize) -> Option<Found> {
@@ -135,7 +172,10 @@ pub(super) fn date(text: &Text<'_>, at: usize, first: Option<Number>) -> Option<
     };
     // only English puts the day after the month
     let day = number(text, next).filter(|day| text.language() == "en" && is_day(day) && !is_other(day));
-    let weak = day.is_none() && (text.has(at, Class::Short) || (text.has(at, Class::Capital) && text.is_initial(at)));
+    let weak = day.is_none()
+        && (text.has(at, Class::Short)
+            || text.has(at, Class::Loose)
+            || (text.has(at, Class::Capital) && text.is_initial(at)));
     Some(Found { weak, ..text.found(at..day.map_or(at + 1, |day| day.end), date(month, day)) })
 }
 

@@ -114,6 +114,7 @@ pub(crate) fn values(text: &Text<'_>) -> Vec<Found> {
             let number = amounts::number(text, at);
             let found = code(text, at)
                 .or_else(|| phone_number(text, at))
+                .or_else(|| calendar::counted(text, at))
                 .or_else(|| calendar::named(text, at))
                 .or_else(|| calendar::time(text, at, number))
                 .or_else(|| calendar::date(text, at, number))

@@ -20,8 +20,12 @@ pub struct Props {
     pub last_look: Option<LookedAt>,
     /// Some checks can't be made in the persona's language.
     pub lacks_word_lists: bool,
-    /// About the words that no source has.
-    pub unsourced: Html,
+    /// The warnings that a person has settled.
+    pub confirmed: Html,
+}
+
+fn origin(draft: &PlannedDraftView) -> &str {
+    if draft.topic.origin.is_empty() { title(draft) } else { &draft.topic.origin }
 }
 
 fn source(draft: &PlannedDraftView, texts: &'static Texts, toaster: Toaster) -> Html {
@@ -31,7 +35,7 @@ fn source(draft: &PlannedDraftView, texts: &'static Texts, toaster: Toaster) -> 
     let reason = topic.reason.lines().next().unwrap_or_default();
     // "Your answer" stands before its question
     let (kind, reason) = if topic.is_own() && topic.origin.contains('?') { (reason, "") } else { (kind, reason) };
-    let origin = if topic.origin.is_empty() { title(draft) } else { topic.origin.as_str() };
+    let origin = origin(draft);
     let url = topic.url.clone();
     let open = move |_: MouseEvent| toaster.run_quietly(OpenLink { url: url.clone() });
     let quoted: Vec<&str> = topic.source.text.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
@@ -87,9 +91,9 @@ pub fn Checked(props: &Props) -> Html {
         () => t.source(),
     };
     let what = match (draft.edited, &draft.model) {
-        (true, _) => props.has_passed.then(|| t.checked_edited()),
-        (false, Some(_)) => Some(t.checked_what()),
-        (false, None) => (!draft.topic.needs_writing).then(|| t.word_for_word()),
+        (true, _) => props.has_passed.then(|| t.checked_edited().to_owned()),
+        (false, Some(_)) => Some(t.checked_against(origin(draft))),
+        (false, None) => (!draft.topic.needs_writing).then(|| t.word_for_word().to_owned()),
     };
     let last_look = match props.last_look {
         None => texts.plan_warnings.no_last_look(),
@@ -98,7 +102,7 @@ pub fn Checked(props: &Props) -> Html {
     };
     html! {
         <>
-            <button ref={anchor.clone()} type="button" class="planned-checked" title={what} aria-haspopup="dialog" aria-expanded={is_open.to_string()}
+            <button ref={anchor.clone()} type="button" class="planned-checked" title={what.clone()} aria-haspopup="dialog" aria-expanded={is_open.to_string()}
                 onclick={show.reform(|_: MouseEvent| true)}>
                 if is_checked && !is_partial { <span class="planned-tick"><Glyph icon={Icon::Check} /></span> }
                 { label }<Glyph icon={Icon::Down} />
@@ -109,7 +113,7 @@ pub fn Checked(props: &Props) -> Html {
                     if is_partial { <p>{ texts.plan_warnings.language_unchecked() }</p> }
                     if draft.model.is_some() && !draft.edited { <p class="planned-last-look">{ last_look }</p> }
                     { source(draft, texts, toaster) }
-                    { props.unsourced.clone() }
+                    { props.confirmed.clone() }
                     if let Some(writer) = &draft.model { <p class="muted">{ t.written_by(writer) }</p> }
                     { versions(draft, texts) }
                     <p><To route={Route::Facts} class="text-link">{ t.open_facts() }</To></p>

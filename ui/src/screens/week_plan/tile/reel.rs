@@ -35,8 +35,8 @@ pub fn silence(edit: Option<&Callback<()>>, texts: &'static Texts) -> Html {
 }
 
 /// Every word in the video, marked like a caption's.
-pub fn lines(reel: &Reel, wrong: &[String], unsourced: &[String], texts: &'static Texts) -> Html {
-    let lines = reel.script.lines().map(|line| html! { <li dir="auto">{ marked(line, wrong, unsourced, texts) }</li> });
+pub fn lines(reel: &Reel, wrong: &[String], texts: &'static Texts) -> Html {
+    let lines = reel.script.lines().map(|line| html! { <li dir="auto">{ marked(line, wrong) }</li> });
     html! { <ol class="sm planned-reel-lines" aria-label={texts.reels.lines()}>{ for lines }</ol> }
 }
 
