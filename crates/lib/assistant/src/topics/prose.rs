@@ -10,12 +10,6 @@ pub(crate) fn quotation(text: &str) -> Option<(&str, &str)> {
     text.strip_prefix('“')?.rsplit_once("” — ")
 }
 
-/// Whether a text says "we" or "I".
-pub(crate) fn speaks_as_business(text: &str, language: &str) -> bool {
-    let phrases = Phrases::of(text);
-    ["we", "i"].into_iter().any(|person| phrases.has_listed(&format!("{person} {language}")))
-}
-
 /// Whether a title, such as "About us", names a part of a website and no subject.
 pub(crate) fn is_generic(title: &str) -> bool {
     let mut named = meaning::keywords(title, None).into_iter().filter_map(|(span, _)| title.get(span));
