@@ -6,6 +6,7 @@ use crate::words::{LANGUAGES, Language, Word, fold};
 
 /// Pieces. A longer sentence is cut, which keeps the work linear, and none of its days is certain.
 const SENTENCE_MAX: usize = 160;
+const LINK_SIGNS: [&str; 3] = ["://", "www.", "@"];
 const CURRENCIES: [char; 5] = ['$', '€', '£', '¥', '₹'];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -137,13 +138,16 @@ fn is_letter(letter: char) -> bool {
 }
 
 /// The runs of digits at the start of `text` that single `separators` join, and their length in bytes.
-fn runs<'a>(text: &'a str, separators: &[char]) -> (Vec<&'a str>, usize) {
+fn runs<'a>(text: &'a str, separators: &[&str]) -> (Vec<&'a str>, usize) {
     let mut runs = Vec::new();
     let mut rest = text;
     loop {
         let after = rest.trim_start_matches(|letter: char| letter.is_ascii_digit());
         runs.extend(rest.strip_suffix(after));
-        let next = after.strip_prefix(separators).filter(|next| next.starts_with(|next: char| next.is_ascii_digit()));
+        let next = separators
+            .iter()
+            .find_map(|separator| after.strip_prefix(separator))
+            .filter(|next| next.starts_with(|next: char| next.is_ascii_digit()));
         match next {
             Some(next) if runs.len() < 4 => rest = next,
             _ => return (runs, text.len() - after.len()),
@@ -178,14 +182,19 @@ fn date(runs: &[&str], separator: char, has_dot: bool) -> Option<Numeric> {
 
 /// What the digits at the start of `text` are, and their length.
 fn digits(text: &str) -> (Kind, usize) {
-    for separators in [&['-'][..], &['/'], &['.'], &['年', '月']] {
+    for separators in [&["-"][..], &["/"], &["."], &[". "], &["年", "月"]] {
         let (runs, length) = runs(text, separators);
-        let has_dot = text.get(length..).is_some_and(|rest| rest.starts_with('.'));
-        if let Some(date) = separators.first().and_then(|separator| date(&runs, *separator, has_dot)) {
+        let after_dot = text.get(length..).and_then(|rest| rest.strip_prefix('.'));
+        let has_dot = after_dot.is_some_and(|rest| !rest.starts_with(|next: char| next.is_ascii_digit()));
+        let found = separators.concat().chars().next().and_then(|separator| date(&runs, separator, has_dot));
+        // "am 11. 3 Brote" has two numbers
+        if let Some(date) = found
+            .filter(|date| separators != [". "] || (date.is_evident && runs.get(2).is_none_or(|year| year.len() == 4)))
+        {
             return (Kind::Date(date), length);
         }
     }
-    let (runs, length) = runs(text, &[':', '.', ',', '/', 'h']);
+    let (runs, length) = runs(text, &[":", ".", ",", "/", "h"]);
     let kind = match *runs {
         [only] => only.parse().map_or(Kind::Other, |number| Kind::Number(number, Form::Plain)),
         [hour, minute, ..] if hour.len() <= 2 && minute.len() == 2 => {
@@ -200,26 +209,25 @@ fn digits(text: &str) -> (Kind, usize) {
 /// Words, numbers and marks, before their language is known.
 fn pieces(text: &str) -> Vec<Token> {
     let mut pieces = Vec::new();
-    let mut start = 0;
-    for chunk in text.split_inclusive(char::is_whitespace) {
-        let is_link = ["://", "www.", "@"].iter().any(|sign| chunk.trim_end().len() > 3 && chunk.contains(sign));
-        let mut rest = chunk;
-        while let Some(first) = rest.chars().next() {
-            let (kind, length) = match first {
-                _ if first.is_whitespace() => (Kind::Mark(first), first.len_utf8()),
-                _ if is_link || first == '#' => (Kind::Other, rest.trim_end().len()),
-                '0'..='9' => digits(rest),
-                _ if is_letter(first) => (Kind::Word, rest.find(|next| !is_letter(next)).unwrap_or(rest.len())),
-                _ => (Kind::Mark(first), first.len_utf8()),
-            };
-            let (own, after) = rest.split_at_checked(length).unwrap_or((rest, ""));
-            let text = if kind == Kind::Word { fold(own) } else { String::new() };
-            if first == '\n' || !(first.is_whitespace() || matches!(first, '\'' | '’' | '*' | '_' | '"')) {
-                pieces.push(Token { span: start..start + own.len(), kind, words: &[], text, is_day: false });
-            }
-            start += own.len();
-            rest = after;
+    let mut rest = text;
+    let mut starts_word = true;
+    while let Some(first) = rest.chars().next() {
+        let word = if starts_word { rest.split(char::is_whitespace).next().unwrap_or_default() } else { "" };
+        let is_link = word.starts_with('#') || (word.len() > 3 && LINK_SIGNS.iter().any(|sign| word.contains(sign)));
+        let (kind, length) = match first {
+            _ if is_link => (Kind::Other, word.len()),
+            '0'..='9' => digits(rest),
+            _ if is_letter(first) => (Kind::Word, rest.find(|next| !is_letter(next)).unwrap_or(rest.len())),
+            _ => (Kind::Mark(first), first.len_utf8()),
+        };
+        let start = text.len() - rest.len();
+        let (own, after) = rest.split_at_checked(length).unwrap_or((rest, ""));
+        let text = if kind == Kind::Word { fold(own) } else { String::new() };
+        starts_word = first.is_whitespace();
+        if first == '\n' || !(starts_word || matches!(first, '\'' | '’' | '*' | '_' | '"')) {
+            pieces.push(Token { span: start..start + own.len(), kind, words: &[], text, is_day: false });
         }
+        rest = after;
     }
     pieces
 }
@@ -358,7 +366,8 @@ fn split(text: &str) -> Vec<(Vec<Token>, char)> {
             }
         }
         // the stamp of a copied message: "[05/03/2030, 18:42]"
-        if mark == ']' && current.first().is_some_and(|first| first.kind == Kind::Mark('[')) {
+        if mark == ']' && pieces.peek().is_some() && current.first().is_some_and(|first| first.kind == Kind::Mark('['))
+        {
             current.retain(|piece| !matches!(piece.kind, Kind::Date(Numeric { year: Some(_), .. }) | Kind::Time));
         }
         sentences.push((std::mem::take(&mut current), mark));

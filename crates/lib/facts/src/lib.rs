@@ -5,7 +5,6 @@ mod avoid;
 mod check;
 mod claims;
 mod clauses;
-pub mod closures;
 mod hours;
 mod index;
 mod item;

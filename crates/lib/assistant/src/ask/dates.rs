@@ -1,5 +1,7 @@
 //! Reads days and times as people say them, so that a model can pass the user's words on instead of working out dates.
 
+pub use days::Direction;
+use days::{Form, Guess};
 use jiff::ToSpan as _;
 use jiff::civil::{Date, DateTime, Time};
 use meaning::{Fact, Unit, Value};
@@ -10,29 +12,25 @@ const LANGUAGES: [&str; 7] = ["en", "de", "es", "fr", "pt", "it", "nl"];
 /// Up to this many words, a text's language can't be guessed.
 const SHORT: usize = 5;
 /// The beginnings of words.
-const LAST: [&str; 10] =
-    ["last", "past", "previous", "letzt", "vergangen", "pasad", "passad", "derni", "últim", "scors"];
-const NEXT: [&str; 6] = ["next", "nächst", "kommend", "próxim", "prochain", "prossim"];
 const LATER: [&str; 4] = ["later", "später", "tard", "después"];
 const EARLIER: [&str; 4] = ["earlier", "früher", "tôt", "antes"];
-const IN: [&str; 4] = ["in", "en", "dans", "em"];
 const AT: [&str; 6] = ["at", "um", "à", "às", "las", "alle"];
-const DAY_S: f64 = 86_400.0;
-
-/// Which Friday or which March is meant, unless the words say so.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Direction {
-    Past,
-    Future,
-}
 
 /// The first and the last day that a text names.
 pub fn days(text: &str, today: Date, direction: Direction) -> Option<(Date, Date)> {
-    let exact = text.split(|letter: char| !letter.is_ascii_digit() && letter != '-').filter(|word| word.len() == 10);
-    let exact = exact.filter_map(|word| word.parse::<Date>().ok()).map(|date| (date, date));
-    // at the start of a sentence, "March" and "May" would be taken for verbs
-    let text = format!("for {}", text.replace('_', " "));
-    union(exact).or_else(|| readings(&text).find_map(|facts| named_days(&text, &facts, today, direction)))
+    let guesses = days::guess(text, today, direction);
+    let of = |wanted: fn(Form) -> bool| {
+        let named = guesses.iter().filter(|guess| wanted(guess.form)).filter_map(likeliest);
+        named.reduce(|one, other| (one.0.min(other.0), one.1.max(other.1)))
+    };
+    let year = || {
+        let year = words(text).iter().filter_map(|word| word.parse().ok()).find(|year| (2000..2200).contains(year))?;
+        Date::new(year, 1, 1).ok().map(|first| (first, first.last_of_year()))
+    };
+    of(|form| matches!(form, Form::Date { .. } | Form::Month { .. }))
+        .or_else(|| of(|form| form != Form::Length))
+        .or_else(|| guesses.first().and_then(likeliest))
+        .or_else(year)
 }
 
 /// The time of day that a text names.
@@ -55,15 +53,13 @@ pub fn time(text: &str) -> Option<Time> {
 /// The day to which a post of the day `from` is moved. A weekday is the later one of the post's week, or else the nearest.
 pub fn moved_to(text: &str, from: Date, today: Date) -> Option<Date> {
     let sign = i64::from(has_word(text, &LATER)) - i64::from(has_word(text, &EARLIER));
-    if let Some(days) = readings(text).flatten().find_map(|fact| length(&fact)).filter(|_| sign != 0) {
-        return Some(add(from, sign * days));
+    let guesses = days::guess(text, today, Direction::Future);
+    let length = guesses.iter().find(|guess| guess.form == Form::Length).and_then(likeliest);
+    if let Some((first, last)) = length.filter(|_| sign != 0) {
+        return Some(add(from, sign * (i64::from((last - first).get_days()) + 1)));
     }
     let (first, last) = days(text, today, Direction::Future)?;
-    let only_weekday = |facts: Vec<Fact>| {
-        facts.iter().any(|fact| matches!(fact.value, Value::Weekdays(_)))
-            && facts.iter().all(|fact| !matches!(fact.value, Value::Date { .. } | Value::Period(_)))
-    };
-    if readings(text).any(only_weekday) && !has_word(text, &NEXT) {
+    if !guesses.is_empty() && guesses.iter().all(|guess| guess.form == Form::Weekday) {
         let step = first.weekday().to_monday_zero_offset() - from.weekday().to_monday_zero_offset();
         let day = add(from, step.into());
         return Some(if step < -3 || step == 0 || day < today { add(day, 7) } else { day });
@@ -83,93 +79,8 @@ fn readings(text: &str) -> impl Iterator<Item = Vec<Fact>> {
     std::iter::once(None).chain(others).map(|language| meaning::values(text, language))
 }
 
-fn named_days(text: &str, facts: &[Fact], today: Date, direction: Direction) -> Option<(Date, Date)> {
-    let values = || facts.iter().map(|fact| &fact.value);
-    let (is_last, is_next) = (has_word(text, &LAST), has_word(text, &NEXT));
-    let is_past = is_last || (direction == Direction::Past && !is_next);
-    let year = values().find_map(|value| match value {
-        Value::Amount(year, Unit::None) if (2000.0..2200.0).contains(year) => Some(*year as i16),
-        _ => None,
-    });
-    let dates = union(values().filter_map(|value| match value {
-        Value::Date { month, day, .. } => date(year, *month, *day, today, is_past),
-        _ => None,
-    }));
-    let periods = union(values().filter_map(|value| match value {
-        Value::Period(name) => period(name, today),
-        _ => None,
-    }));
-    let week = periods.filter(|(from, to)| add(*from, 6) == *to);
-    let weekdays = union(values().filter_map(|value| match (value, week) {
-        (Value::Weekdays(mask), Some((monday, _))) => run_of(*mask, monday, 1),
-        (Value::Weekdays(mask), None) if is_past => run_of(*mask, add(today, -i64::from(is_last)), -1),
-        (Value::Weekdays(mask), None) => run_of(*mask, add(today, is_next.into()), 1),
-        _ => None,
-    }));
-    let counted = facts.iter().find_map(|fact| {
-        let days = length(fact)?;
-        Some(match (is_past, follows(text, fact, &IN)) {
-            (true, _) => (add(today, 1 - days), today),
-            (false, true) => (add(today, days), add(today, days)),
-            (false, false) => (today, add(today, days - 1)),
-        })
-    });
-    let relative = union(periods.filter(|_| week.is_none() || weekdays.is_none()).into_iter().chain(weekdays));
-    let whole_year = || Some((Date::new(year?, 1, 1).ok()?, Date::new(year?, 12, 31).ok()?));
-    dates.or(relative).or(counted).or_else(whole_year)
-}
-
-/// In days.
-fn length(fact: &Fact) -> Option<i64> {
-    match fact.value {
-        Value::Amount(count, Unit::Measure { dimension: "time", factor }) if factor >= DAY_S => {
-            Some((count * factor / DAY_S).round().clamp(1.0, 3_660.0) as i64)
-        }
-        _ => None,
-    }
-}
-
-fn date(year: Option<i16>, month: u32, day: Option<u32>, today: Date, is_past: bool) -> Option<(Date, Date)> {
-    let (month, first) = (i8::try_from(month).ok()?, i8::try_from(day.unwrap_or(1)).ok()?);
-    let earliest = add(today, if is_past { -330 } else { -120 });
-    let date = match year {
-        Some(year) => Date::new(year, month, first).ok()?,
-        None => (-1..=1)
-            .filter_map(|step| Date::new(today.year() + step, month, first).ok())
-            .find(|date| *date >= earliest)?,
-    };
-    Some((date, if day.is_some() { date } else { date.last_of_month() }))
-}
-
-fn period(name: &str, today: Date) -> Option<(Date, Date)> {
-    let (which, unit) = match name {
-        "today" => ("this", "day"),
-        "tomorrow" => ("next", "day"),
-        "yesterday" => ("last", "day"),
-        "in two days" => return Some((add(today, 2), add(today, 2))),
-        _ => name.split_once(' ')?,
-    };
-    let step: i64 = i64::from(which == "next") - i64::from(which == "last");
-    let monday = add(today, 7 * step - i64::from(today.weekday().to_monday_zero_offset()));
-    let (month, year) = (today.saturating_add(step.months()), today.saturating_add(step.years()));
-    match unit {
-        "day" => Some((add(today, step), add(today, step))),
-        "week" => Some((monday, add(monday, 6))),
-        "month" => Some((month.first_of_month(), month.last_of_month())),
-        "year" => Some((year.first_of_year(), year.last_of_year())),
-        _ => None,
-    }
-}
-
-/// The first days in a row that are in `mask`, going from `start` in steps of one day.
-fn run_of(mask: u8, start: Date, step: i64) -> Option<(Date, Date)> {
-    let is_in = |day: &Date| mask & (1 << day.weekday().to_monday_zero_offset()) != 0;
-    let days = (0..14).map(|count| add(start, count * step)).skip_while(|day| !is_in(day));
-    union(days.take_while(is_in).take(7).map(|day| (day, day)))
-}
-
-fn union(ranges: impl Iterator<Item = (Date, Date)>) -> Option<(Date, Date)> {
-    ranges.reduce(|one, other| (one.0.min(other.0), one.1.max(other.1)))
+fn likeliest(guess: &Guess) -> Option<(Date, Date)> {
+    guess.readings.first().copied()
 }
 
 fn add(date: Date, days: i64) -> Date {
@@ -217,6 +128,9 @@ mod tests {
             ("Sunday 10 January at 10 am", Future, "2027-01-10 2027-01-10"),
             ("5 March 2040", Future, "2040-03-05 2040-03-05"),
             ("2040-03-02T09:30 to 2040-03-05", Future, "2040-03-02 2040-03-05"),
+            ("How did last year go?", Past, "2025-01-01 2025-12-31"),
+            ("2025", Past, "2025-01-01 2025-12-31"),
+            ("What may I post about the sun?", Future, ""),
             ("whenever", Future, ""),
         ];
         let read = |text, direction| days(text, TODAY, direction).map(|(from, to)| format!("{from} {to}"));

@@ -43,16 +43,6 @@ impl Phrases {
         list(name).any(|phrase| self.find(phrase).is_some_and(|at| at < end))
     }
 
-    /// Its words before a phrase of the list, if it ends with one.
-    pub fn without_last(&self, name: &str) -> Option<Self> {
-        let words = self.0.trim_end();
-        let before = |phrase: &str| match phrase.strip_suffix('*') {
-            Some(start) => words.rsplit_once(' ').filter(|(_, last)| last.starts_with(start)).map(|(before, _)| before),
-            None => words.strip_suffix(phrase)?.strip_suffix(' '),
-        };
-        list(name).find_map(before).map(|before| Self(format!("{before} ")))
-    }
-
     /// Whether it has all of the other's words, in a row.
     pub fn contains(&self, other: &Self) -> bool {
         !other.is_empty() && self.0.contains(&other.0)
