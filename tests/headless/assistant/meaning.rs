@@ -38,14 +38,14 @@ fn a_dropped_statement_is_a_warning_and_the_reply_says_what_was_checked() {
 }
 
 #[test]
-fn a_translation_may_translate_a_country_but_not_reverse_a_word() {
+fn a_translation_may_translate_a_country_but_not_add_a_denial() {
     let scene = Scene::new();
     let text = "Our new coffee comes from a small farm in Indonesia.";
     let request = json!({ "task": "translate", "text": text, "language": "de" });
     let good = suggestion(&scene, request.clone(), "Unser neuer Kaffee kommt von einer kleinen Farm in Indonesien.", 1);
     assert_eq!((&good["ok"], &good["warnings"]), (&json!(true), &json!([])));
-    let wrong = suggestion(&scene, request, "Unser neuer Kaffee kommt von einer großen Farm in Indonesien.", 1);
-    assert_eq!(wrong["warnings"], json!([{ "warning": "changed", "original": "small", "text": "großen" }]));
+    let wrong = suggestion(&scene, request, "Unser neuer Kaffee kommt nicht von einer kleinen Farm in Indonesien.", 1);
+    assert_eq!(wrong["warnings"][0]["warning"], "added");
 }
 
 #[test]
@@ -60,7 +60,7 @@ fn a_reply_repeats_a_customers_values_but_grants_no_promise() {
 
 #[test]
 #[ignore = "full suite"]
-fn the_entailment_model_adds_its_warning_to_those_of_the_rules() {
+fn the_entailment_model_warns_of_a_reversal_in_other_words() {
     let scene = Scene::new();
     if !testkit::text_models::install(&scene.folder.path().join("profile")) {
         return;
@@ -70,5 +70,5 @@ fn the_entailment_model_adds_its_warning_to_those_of_the_rules() {
     let good = suggestion(&scene, request.clone(), "The council approved our terrace at 19:30.", 1);
     assert_eq!((&good["warnings"], &good["checked"][6]), (&json!([]), &json!("contradictions")));
     let wrong = suggestion(&scene, request, "The council vetoed our terrace at 19:30.", 1);
-    assert_eq!((&wrong["ok"], &wrong["warnings"][1]["warning"]), (&json!(true), &json!("contradiction")));
+    assert_eq!((&wrong["ok"], &wrong["warnings"][0]["warning"]), (&json!(true), &json!("contradiction")));
 }

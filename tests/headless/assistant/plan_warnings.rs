@@ -89,14 +89,66 @@ fn a_confirmed_contradiction_is_settled_everywhere_until_the_fact_changes() {
 }
 
 #[test]
-fn the_newest_change_after_an_import_with_underlined_words_belongs_to_it() {
+fn the_newest_change_after_an_import_with_a_finding_belongs_to_it() {
     let scene = Scene::bare();
     set_up(&scene.laptop, &["linkedin"]);
     let slot = scene.ask("get_week_brief", json!({ "from": next_week() }))["slots"][0]["local"].take();
-    let post = json!({ "slot": slot, "text": "Our seeded rye costs £5.20. Our rye is airy.", "support": [RYE] });
+    let post = json!({ "slot": slot, "text": "Our seeded rye costs £5.20.", "support": [RYE, "Our rye is airy"] });
     let imported = scene.ask("import_week_plan", json!({ "text": json!([post]).to_string() }));
-    assert_eq!(checks(&scene)["drafts"][0]["unsourced"], json!(["airy"]));
+    assert_eq!(warnings(&scene)[0]["why"]["cause"], "quotation_not_found");
     assert_eq!(scene.ask("list_changes", json!({}))["undo"][0]["undo"], imported["undo"][0]);
+}
+
+fn card_text(scene: &Scene) -> String {
+    scene.ask("get_file_texts", json!({ "media": [drafts(&scene.laptop)[0]["image"]["media"]] })).to_string()
+}
+
+#[test]
+fn the_card_follows_a_price_that_was_changed_in_the_caption_and_confirmed() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["linkedin"]);
+    let card = json!({ "headline": "Seeded rye", "price": "£5.20" });
+    let draft = paste(&scene, json!({ "format": "offer", "text": RYE, "support": [RYE], "card": card }));
+    let retype = |text: &str| edit(&scene.laptop, &draft, text);
+    // the facts can't tell what this price is for
+    retype("Now £5.60. Come early!");
+    assert_eq!(warnings(&scene)[0]["why"], json!({ "kind": "mismatch", "other": "£5.20", "on_card": true }));
+    assert!(!schedules(&scene));
+
+    retype("Our seeded rye costs £5.60.");
+    scene.ask("confirm_plan_warning", json!({ "post": draft["post"], "words": "£5.60", "confirmed": true }));
+    assert!(card_text(&scene).contains("£5.60") && !card_text(&scene).contains("£5.20"));
+    assert!(schedules(&scene));
+}
+
+#[test]
+fn a_warning_says_when_only_the_card_has_its_words() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["linkedin"]);
+    let card = json!({ "headline": "Seeded rye", "price": "£4.20" });
+    paste(&scene, json!({ "format": "offer", "text": "Seeded rye is back.", "support": [RYE], "card": card }));
+    assert_eq!(checks(&scene)["drafts"][0]["on_card"], json!(["£4.20"]));
+}
+
+#[test]
+fn a_post_that_agrees_with_its_quotation_is_held_only_by_news_and_shows_that_once_scheduled() {
+    const LOAF: &str = "A walnut loaf with honey is yours for £6.80.";
+    let scene = Scene::bare();
+    let persona = set_up(&scene.laptop, &["linkedin"]);
+    scene.ask(
+        "save_fact",
+        json!({ "persona": persona, "title": "Market", "text": "At the market it is yours for £6.80." }),
+    );
+    scene.ask(
+        "save_fact",
+        json!({ "persona": persona, "title": "Shop", "text": "A walnut loaf with honey costs £6.20." }),
+    );
+    paste(&scene, json!({ "text": LOAF, "support": ["At the market it is yours for £6.80."] }));
+    assert!(warnings(&scene).is_empty() && schedules(&scene));
+
+    let until = next_week() + jiff::Span::new().days(14);
+    scene.ask("save_news", json!({ "text": "A walnut loaf with honey costs £7.40.", "until": until }));
+    assert_eq!(checks(&scene)["scheduled"][0]["warnings"][0]["words"], "£6.80");
 }
 
 #[test]
@@ -161,8 +213,8 @@ fn a_last_looks_finding_holds_the_draft_until_its_sentence_goes() {
         json!({ "text": "Our seeded rye costs £5.20. Our rye is airy.", "support": [RYE], "card": card }),
     );
     let before = checks(&scene);
-    assert_eq!(json!([before["unread"], before["drafts"][0]["unsourced"]]), json!([[draft["post"]], ["airy"]]));
-    assert_eq!(draft["problems"], json!([]), "underlined words hold nothing back");
+    assert_eq!(before["unread"], json!([draft["post"]]));
+    assert_eq!(draft["problems"], json!([]));
 
     let request = scene.ask("get_second_reading", json!({}));
     assert!(scene.laptop.call("import_second_reading", json!({ "text": request })).is_err());
