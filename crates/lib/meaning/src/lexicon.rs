@@ -102,8 +102,11 @@ impl Lexicon {
     pub(crate) fn guess(tokens: &[Token]) -> &'static Self {
         let weight = |lexicon: &Self, token: &Token| {
             let terms = lexicon.phrases.get(&token.word).into_iter().flatten().filter(|(rest, _)| rest.is_empty());
-            let listed =
-                terms.map(|(_, term)| if term.class == Class::Stop && token.word.len() > 1 { 3 } else { 2 }).max();
+            let is_loose = terms.clone().any(|(_, term)| term.class == Class::Loose);
+            let listed = terms
+                .filter(|_| !is_loose)
+                .map(|(_, term)| if term.class == Class::Stop && token.word.len() > 1 { 3 } else { 2 })
+                .max();
             listed.or_else(|| lexicon.prefixes.iter().any(|(start, _)| token.word.starts_with(start)).then_some(1))
         };
         let words = tokens.iter().filter(|token| token.shape == Shape::Word).take(60);
@@ -136,9 +139,26 @@ impl Lexicon {
                 }
             }
         }
+        lexicon.add_short_days();
         lexicon.add_calendar(" days: ", Class::Weekdays, &WEEKDAY_KEYS);
         lexicon.add_calendar(" months: ", Class::Month, &MONTH_KEYS);
         lexicon
+    }
+
+    /// Where the list has no abbreviations, a weekday's first three letters are one, as in "Lun–Sáb".
+    fn add_short_days(&mut self) {
+        let is_day = |term: &Term| term.class == Class::Weekdays && term.key.len() == 1;
+        let whole =
+            self.phrases.iter().flat_map(|(word, terms)| terms.iter().map(move |(_, term)| (word.as_str(), *term)));
+        let days = whole.chain(self.prefixes.iter().copied()).filter(|(_, term)| is_day(term));
+        let days = Vec::from_iter(days.map(|(word, term)| (word.to_owned(), term)));
+        if days.iter().all(|(word, _)| word.chars().count() > 3) {
+            for (word, term) in days {
+                let short = String::from_iter(word.chars().take(3));
+                self.add_words(term, &short);
+                self.add_words(Term { class: Class::Loose, ..term }, &short);
+            }
+        }
     }
 
     /// An abbreviation may be an ordinary word, and so is [`Class::Loose`].

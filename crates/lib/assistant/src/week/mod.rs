@@ -169,11 +169,6 @@ impl Photo {
         let hash = media.to_string().bytes().fold(0_u32, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()));
         Self { media, number: 1_000 + hash % 9_000, alt, context: String::new(), page: String::new() }
     }
-
-    /// The heading of its box, and its description.
-    fn caption(&self) -> String {
-        format!("{}\n{}", self.context.lines().next().unwrap_or_default(), self.alt)
-    }
 }
 
 #[derive(Debug, Clone, Copy)]

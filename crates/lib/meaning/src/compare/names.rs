@@ -3,6 +3,8 @@
 //! No list knows every name, and a capital letter alone proves little: German has one in each noun, and Polish in "you". So the less
 //! it says in a language, the more of the name's surroundings must be the same.
 
+use std::collections::BTreeSet;
+
 use super::rows::share_word;
 use super::{Change, Difference, Keep, Pair, Subject};
 use crate::lexicon::Class;
@@ -49,6 +51,7 @@ fn places<'a>(text: &'a Text<'_>, word: &'a str) -> impl Iterator<Item = usize> 
     let is_same = move |token: &Token| match token.shape {
         Shape::Reference => word.len() > 3 && token.word.contains(word),
         _ if token.capitalised && text.is_understood() => extends(word, &token.word) || extends(&token.word, word),
+        _ if text.is_understood() => is_form_of(word, &token.word) && text.lexicon.stem(word) == token.stem,
         _ => is_form_of(word, &token.word),
     };
     text.tokens.iter().enumerate().filter(move |(_, token)| is_same(token)).map(|(at, _)| at)
@@ -99,13 +102,23 @@ struct Likeness {
     shares_name: bool,
     /// Their sentences share a keyword.
     retells: bool,
+    /// The whole text shares one with the old sentence.
+    is_on_topic: bool,
+    /// Both end alike and stand before the same number, as streets do.
+    is_street: bool,
 }
 
 impl Likeness {
     fn of(source: &Text<'_>, old: usize, text: &Text<'_>, new: usize) -> Self {
         let is_same = |theirs: isize, ours: isize| {
             let (theirs, ours) = (old.wrapping_add_signed(theirs), new.wrapping_add_signed(ours));
-            text.shape(ours) == Some(Shape::Word)
+            // a word such as "to" says what follows it, but not what came before
+            let is_telling = if ours < new {
+                text.word(ours) == "'" || text.shape(ours) == Some(Shape::Word)
+            } else {
+                text.is(ours, Token::is_content)
+            };
+            is_telling
                 && text.sentence(new).contains(&ours)
                 && source.sentence(old).contains(&theirs)
                 && is_form_of(source.word(theirs), text.word(ours))
@@ -113,6 +126,11 @@ impl Likeness {
         let beside = [-1, 1].into_iter().filter(|step| is_same(*step, *step));
         let is_named = |at: usize| is_candidate(text, at) && !text.is_initial(at);
         Self {
+            is_on_topic: share_word(&text.keywords(0..usize::MAX), &source.keywords(source.sentence(old))),
+            is_street: text.shape(new + 1) == Some(Shape::Digits)
+                && source.word(old + 1) == text.word(new + 1)
+                && source.word(old).chars().rev().take(3).eq(text.word(new).chars().rev().take(3))
+                && text.word(new).len() > PRONOUN_MAX,
             beside: beside.clone().count(),
             near: [-2, -1, 1, 2_isize]
                 .into_iter()
@@ -127,8 +145,9 @@ impl Likeness {
         (self.shares_name, self.beside, self.near, self.retells)
     }
 
-    /// Whether that is enough for the word at `new`, which no source has, to be a name in the other's place.
-    fn suffices(&self, old: Use, text: &Text<'_>, new: usize) -> bool {
+    /// Whether that is enough for the word at `new`, which no source has, to be a name in the other's place. Beside further
+    /// such words, it is more often one of a list, such as of breeds.
+    fn suffices(&self, old: Use, text: &Text<'_>, new: usize, is_only: bool) -> bool {
         let length = text.word(new).chars().count();
         let may_be_pronoun = length <= PRONOUN_MAX && full_name(text, new).len() == 1;
         let is_plain =
@@ -136,11 +155,15 @@ impl Likeness {
         // "Marta Lindqvist joins", but not "Book Hair Removal"
         let leads_surname = self.shares_name && self.near > 1 && !text.is(new + 2, |next| next.capitalised);
         match stands_out(text, new) {
+            _ if self.is_street || old == Use::Ordinary => self.is_street,
             false if text.lexicon.capitalises_nouns || old == Use::Unclear => leads_surname,
-            false => leads_surname || (self.beside > 0 && is_plain(new + 1) && (self.near > 1 || text.is_initial(new))),
+            false if !text.is_initial(new) => self.beside > 0 && self.near > 1,
+            false => leads_surname || (self.beside > 0 && is_plain(new + 1)),
             true if self.shares_name => true,
-            true if text.lexicon.capitalises_nouns => old == Use::Name && self.beside > 0 && self.retells,
-            true if text.is_understood() => old == Use::Name || self.near > 0 || self.retells,
+            true if text.lexicon.capitalises_nouns => old == Use::Name && self.near > 0 && self.retells,
+            true if text.is_understood() => {
+                self.beside > 0 || (self.retells && self.near > 0) || (old == Use::Name && is_only && self.is_on_topic)
+            }
             true if may_be_pronoun => length > 3 && self.near > 0 && self.retells,
             true => self.near > 0 || self.retells,
         }
@@ -161,8 +184,14 @@ pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
     added.retain(|new| !pair.background.iter().any(|source| has(source, text.word(*new))));
     let lost = std::cell::LazyCell::new(|| {
         let lost = missing(original, text).into_iter().map(|old| (old, use_of(pair, original.word(old))));
-        Vec::from_iter(lost.filter(|(_, used)| *used != Use::Ordinary))
+        // a German street has an article too
+        Vec::from_iter(
+            lost.filter(|(old, used)| *used != Use::Ordinary || original.shape(old + 1) == Some(Shape::Digits)),
+        )
     });
+    let is_known = |new: usize| pair.material.iter().any(|source| has(source, text.word(new)));
+    let unknown = added.iter().filter(|new| stands_out(text, **new) && !is_known(**new));
+    let unknown = BTreeSet::from_iter(unknown.map(|new| text.word(full_name(text, *new).start)));
     let mut all = Vec::new();
     let mut replaced = Vec::new();
     let mut next = 0;
@@ -170,14 +199,14 @@ pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
         if new < next {
             continue;
         }
-        let is_known = pair.material.iter().any(|source| has(source, text.word(new)));
+        let is_known = is_known(new);
         let fits = |likeness: &Likeness, used: Use| match is_known {
             // another of the material's names needs the very same place
             true => {
                 let is_in_place = likeness.beside > 0 && likeness.near > 1 && stands_out(text, new);
                 is_in_place && [used, use_of(pair, text.word(new))] == [Use::Name; 2]
             }
-            false => likeness.suffices(used, text, new),
+            false => likeness.suffices(used, text, new, unknown.len() == 1),
         };
         let rivals = lost.iter().filter_map(|&(old, used)| {
             Some(Likeness::of(original, old, text, new)).filter(|likeness| fits(likeness, used)).zip(Some(old))
@@ -211,24 +240,22 @@ pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
     all
 }
 
-/// Whether the rest of the material has a name in its place, as it has the business's town.
+/// Whether the rest of the material has a name in its place, or often has one after the same word, as it has the business's town.
 fn stands_for_unquoted(pair: Pair<'_>, new: usize) -> bool {
     let text = pair.text;
     let is_telling = text.is_understood() && !text.lexicon.capitalises_nouns;
-    let before = text.word(new.wrapping_sub(1));
+    let mut after_same_word = Vec::new();
     pair.material.iter().any(|source| {
-        let is_beside =
-            |old: &usize| source.word(old.wrapping_sub(1)) == before || source.word(old + 1) == text.word(new + 1);
-        let names = (0..source.tokens.len()).filter(|old| is_beside(old) && is_candidate(source, *old));
-        let names = names.filter(|old| {
-            stands_out(source, *old) || source.is(old + 1, |next| next.capitalised && next.word == text.word(new + 1))
-        });
-        names.filter(|old| !has(text, source.word(*old))).take(COMPARED_MAX).any(|old| {
+        let follows = |old: usize| source.word(old.wrapping_sub(1)) == text.word(new.wrapping_sub(1));
+        let leads = |old: usize| source.word(old + 1) == text.word(new + 1);
+        let names = (0..source.tokens.len()).filter(|old| (follows(*old) || leads(*old)) && is_candidate(source, *old));
+        let names = names.filter(|old| stands_out(source, *old) && !has(text, source.word(*old)));
+        names.take(COMPARED_MAX).any(|old| {
             let likeness = Likeness::of(source, old, text, new);
-            likeness.beside > 0
-                && (is_telling
-                    || likeness.shares_name
-                    || (likeness.near > 1 && use_of(pair, source.word(old)) == Use::Name))
+            after_same_word.extend((is_telling && follows(old) && likeness.beside > 0).then(|| source.word(old)));
+            let is_frequent = after_same_word.iter().filter(|word| **word == source.word(old)).count() > 1;
+            let is_in_place = likeness.beside > 0 && (likeness.near > 1 || (is_telling && likeness.retells));
+            is_frequent || likeness.shares_name || (is_in_place && use_of(pair, source.word(old)) == Use::Name)
         })
     })
 }

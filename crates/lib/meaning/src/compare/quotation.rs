@@ -121,7 +121,9 @@ fn is_range_end(text: &Text<'_>, one: &Found, other: &Found) -> bool {
 
 /// The positions of the words on either side of a value, within its line.
 fn neighbours(text: &Text<'_>, found: &Found) -> [Option<usize>; 2] {
-    let Span { start, end } = found.tokens;
+    let end = found.tokens.end;
+    // a comma may stand between a street and its number
+    let start = found.tokens.start - usize::from(text.word(found.tokens.start.wrapping_sub(1)) == ",");
     [start.checked_sub(1).filter(|_| text.gap(start) != Gap::Line), Some(end).filter(|_| text.gap(end) != Gap::Line)]
 }
 
@@ -135,7 +137,10 @@ fn shares_neighbour(source: &Text<'_>, old: &Found, text: &Text<'_>, new: &Found
                 || (ours == new.tokens.end
                     && text.is(ours, |token| token.is_content() && token.word.as_str() < "\u{3040}"))
                 || text.has(ours, Class::Bound);
-            is_telling && is_form_of(source.word(theirs), text.word(ours))
+            let is_range = source.has(theirs, Class::Range)
+                && text.has(ours, Class::Range)
+                && text.shape(ours + 1) == Some(Shape::Digits);
+            is_range || (is_telling && is_form_of(source.word(theirs), text.word(ours)))
         })
     })
 }

@@ -163,6 +163,9 @@ fn of_other_item(Pair { original, text, .. }: Pair<'_>, rows: &[Row<'_>], new: &
         holders.iter().all(|holder| holder.tokens != other.tokens)
             && holders.iter().any(|holder| is_rival(holder, other))
             && other.is_named(&text.keywords(label..new.tokens.start), &held)
+            && !said
+                .iter()
+                .any(|word| holders.iter().any(|row| has_form(&row.name, word)) && !has_form(&other.name, word))
             && !said.iter().any(|word| has_form(&held, word) && !has_form(&other.context, word))
     };
     let first_word = (label..new.tokens.start).find(|at| !text.keywords(*at..at + 1).is_empty())?;
