@@ -226,10 +226,6 @@ impl Reading<'_> {
                 (is_bound && closure.period == Period::default()).then_some(())?;
                 closure.period = found.period()?;
             } else {
-                // "closed until Monday" often opens on Monday
-                let may_open = found.group.lead == Some(Until)
-                    && found.group.days().iter().all(|day| day.number.is_none() && day.edge.is_none());
-                (!may_open || found.has_reopening || sentence.says(&[Inclusive])).then_some(())?;
                 (!matches!(found.group.what, What::Length(_, _, In))).then_some(())?;
                 for run in &found.placed.runs {
                     let period = found.open(*run);

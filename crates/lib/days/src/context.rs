@@ -30,7 +30,6 @@ pub struct Found {
     pub joined: Vec<Group>,
     pub role: Role,
     pub placed: Placed,
-    pub has_reopening: bool,
     /// When its words mean these days, if they don't always.
     pub valid: Option<Period>,
 }
@@ -187,7 +186,6 @@ impl Reader {
             joined: Vec::new(),
             role: Role::Days,
             placed: Placed::default(),
-            has_reopening: false,
             valid: None,
         };
         match found.group.what.clone() {
@@ -383,7 +381,6 @@ fn is_open_to_doubt(sentence: &Sentence, group: &Group, is_closure: bool) -> boo
 fn reopen(closure: &mut Found, day: Date, is_doubtful: bool) {
     let Some((_, last)) = closure.placed.hull() else { return };
     let eve = add(day, -1);
-    closure.has_reopening = true;
     if closure.group.lead == Some(From) {
         closure.end_on(eve);
         closure.placed.is_doubtful |= is_doubtful;

@@ -36,8 +36,6 @@ pub enum Word {
     From,
     Onward,
     Until,
-    /// The last day is part of it.
-    Inclusive,
     /// Ends a range, but says nothing before a single day.
     To,
     Between,
@@ -105,7 +103,7 @@ pub enum Word {
 }
 
 #[rustfmt::skip]
-const CLASSES: [(&str, Word); 52] = [
+const CLASSES: [(&str, Word); 51] = [
     ("weekend", Word::Weekend), ("weak", Word::Weak), ("this", Word::This), ("coming", Word::Coming),
     ("next", Word::Next), ("after next", Word::AfterNext), ("last", Word::Last), ("from", Word::From),
     ("onward", Word::Onward), ("until", Word::Until), ("to", Word::To), ("between", Word::Between),
@@ -118,7 +116,7 @@ const CLASSES: [(&str, Word); 52] = [
     ("because", Word::Because), ("we", Word::We), ("verb", Word::Verb), ("place", Word::Place),
     ("part", Word::Part), ("time", Word::Time), ("day part", Word::DayPart), ("clock", Word::Clock),
     ("suffix", Word::Suffix), ("counted", Word::Counted), ("greeting", Word::Greeting), ("left", Word::Left),
-    ("occasion", Word::Occasion), ("plain", Word::Plain), ("but", Word::But), ("inclusive", Word::Inclusive),
+    ("occasion", Word::Occasion), ("plain", Word::Plain), ("but", Word::But),
 ];
 const UNITS: [Unit; 5] = [Unit::Day, Unit::Week, Unit::Fortnight, Unit::Month, Unit::Year];
 
