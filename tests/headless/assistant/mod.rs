@@ -11,6 +11,8 @@ mod meaning;
 mod model_setup;
 mod models;
 mod news;
+mod news_corrections;
+mod news_notes;
 mod news_pieces;
 mod outdated;
 mod photos;

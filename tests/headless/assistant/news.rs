@@ -71,19 +71,20 @@ fn news_gets_one_draft_and_can_be_corrected_removed_and_undone() {
 }
 
 #[test]
-fn a_chats_rewrite_of_news_is_not_moved_to_a_later_day() {
+fn a_chats_post_about_news_takes_the_place_of_its_untouched_draft() {
     let scene = midweek();
     set_up(&scene.laptop, &["x"]);
     let news =
         "Our seeded rye costs £4.50 this Saturday only, and the whole bakery smells of caraway and toasted seeds.";
-    add(&scene.laptop, news);
+    let saved = add(&scene.laptop, news);
     let before = drafts(&scene.laptop);
     let text = "Don't make breakfast plans yet. Bring a friend, find a table and treat yourselves to rye.";
     let post = json!({ "slot": before[0]["when"]["local"], "title": "Rye", "text": text, "support": [news] });
 
     let imported = scene.ask("import_week_plan", json!({ "text": json!({ "posts": [post] }).to_string() }));
-    assert_eq!(drafts(&scene.laptop), before);
-    assert!(imported["notes"][0].as_str().unwrap().contains("your own words"), "{imported}");
+    let week = drafts(&scene.laptop);
+    assert_eq!(texts(&week), [text], "{imported}");
+    assert_eq!(json!([week[0]["at"], week[0]["topic"]["item"]]), json!([before[0]["at"], saved["news"]["id"]]));
 }
 
 #[test]
@@ -91,14 +92,16 @@ fn news_about_a_later_week_gets_a_reminder_that_follows_it() {
     let scene = midweek();
     set_up(&scene.laptop, &["x"]);
     let first = add(&scene.laptop, DEAL);
-    let id = &first["news"]["id"];
+    scene.ask("delete_news", json!({ "news": first["news"]["id"] }));
     let tasting = |days: i32| format!("Our bread tasting is on {}.", day_after(&first, days).strftime("%A, %-d %B"));
-    let reword = |text: &str| scene.ask("save_news", json!({ "news": id, "text": text }));
     for text in [tasting(3), format!("We're closed tomorrow. {}", tasting(17))] {
-        reword(&text);
+        let saved = scene.ask("save_news", json!({ "text": text, "until": day_after(&first, 17) }));
         assert_eq!(texts(&drafts(&scene.laptop)), [text], "too near, or untrue by then");
+        undo(&scene, &saved);
     }
 
+    let id = &add(&scene.laptop, &tasting(17))["news"]["id"].take();
+    let reword = |text: &str| scene.ask("save_news", json!({ "news": id, "text": text }));
     for days in [17, 17, 24] {
         let text = tasting(days);
         reword(&text);
@@ -256,10 +259,45 @@ fn a_writers_post_about_news_is_true_whichever_came_first() {
 
     undo(&scene, &saved);
     undo(&scene, &imported);
-    let saved = add(&scene.laptop, "The quince tart costs £3.10.");
-    // beside the news's own draft, it would be a repeat
-    scene.ask("discard_planned_drafts", json!({ "posts": [saved["post"]] }));
-    assert_eq!(scene.ask("import_week_plan", paste)["doubtful"], json!([]));
+    add(&scene.laptop, "The quince tart costs £3.10.");
+    assert_eq!(scene.ask("import_week_plan", paste)["doubtful"], json!([]), "the news's own draft makes it no repeat");
+}
+
+#[test]
+fn news_from_a_chat_loses_its_stamps_senders_and_marks() {
+    let scene = midweek();
+    set_up(&scene.laptop, &["x"]);
+    let first = add(&scene.laptop, DEAL);
+    undo(&scene, &first);
+    let stamp = format!("[{}, 19:05] Noor Haddad:", day_after(&first, -1).strftime("%d/%m/%Y"));
+    let saved = add(&scene.laptop, &format!("{stamp} We're *closed* on Saturday.\n{stamp} Sorry, ~folks~ _everyone_!"));
+    assert_eq!(texts(&drafts(&scene.laptop)), ["We're closed on Saturday.\nSorry, everyone!"]);
+    assert_eq!(saved["news"]["closed"], json!([day_after(&first, 3)]));
+
+    let late = add(&scene.laptop, &format!("{stamp} We're closed tomorrow."));
+    assert!(late["news"]["question"].is_object() && late["news"]["closed"] == json!([]), "{late}");
+    let plain = "A 5* rye from @the_old_mill, ready in ~10 or ~15 minutes.";
+    assert_eq!(add(&scene.laptop, plain)["news"]["text"], plain);
+}
+
+#[test]
+fn news_with_an_impossible_day_waits_for_the_answer_and_for_the_right_words() {
+    let scene = midweek();
+    set_up(&scene.laptop, &["x"]);
+    let first = add(&scene.laptop, DEAL);
+    undo(&scene, &first);
+    let saturday = day_after(&first, 3);
+    let saved = add(&scene.laptop, &format!("We're closed on Friday {}.", saturday.strftime("%-d %B")));
+    assert!(saved["news"]["question"].is_object(), "{saved}");
+    scene.ask("keep_planned_draft", json!({ "post": saved["post"], "kept": true }));
+    assert_eq!(schedule(&scene.laptop, &drafts(&scene.laptop))["scheduled"], json!([]));
+
+    let days = json!({ "from": saturday, "until": saturday });
+    let answered = scene.ask("correct_item", json!({ "item": saved["news"]["id"], "days": days }));
+    assert_eq!(json!([answered["item"]["question"], answered["item"]["closed"]]), json!([null, [saturday]]));
+    let week = drafts(&scene.laptop);
+    let is_scheduled = schedule(&scene.laptop, &week)["scheduled"] != json!([]);
+    assert!(week.len() == 1 && is_scheduled != texts(&week)[0].contains("Friday"), "{week:?}");
 }
 
 #[test]
@@ -280,9 +318,10 @@ fn a_long_piece_of_news_has_its_lead_as_the_headline_and_its_reminder_a_label() 
     let scene = midweek();
     set_up(&scene.laptop, &["x"]);
     let first = add(&scene.laptop, DEAL);
+    undo(&scene, &first);
     let day = day_after(&first, 17).strftime("%-d %B");
     let terms = format!("Students get a free slice on {day}, just show your Campus 1 card.");
-    scene.ask("save_news", json!({ "news": first["news"]["id"], "text": format!("Back to school deal: {terms}") }));
+    add(&scene.laptop, &format!("Back to school deal: {terms}"));
     let fields = |draft: &Value| {
         let cards = scene.ask("find_cards", json!({ "media": [draft["image"]["media"]] }));
         cards[0]["card"]["text"]["slides"][0]["fields"].clone()

@@ -37,7 +37,7 @@ const UNSCOPED: &str = "
 const NOT_RUN: [&str; 5] =
     ["get_photo_folder", "get_media", "find_posts_by_meaning", "preview_import", "preview_subtitles"];
 /// The sample has nothing that a persona would filter out of them.
-const SAME_IN_SAMPLE: [&str; 15] = [
+const SAME_IN_SAMPLE: [&str; 16] = [
     "get_automatic_publishing",
     "list_outdated_computers",
     "get_week_reels",
@@ -53,6 +53,7 @@ const SAME_IN_SAMPLE: [&str; 15] = [
     "list_series",
     "list_reply_bursts",
     "list_searches",
+    "list_item_questions",
 ];
 
 #[test]
@@ -112,6 +113,7 @@ fn no_reading_command_shows_another_personas_part_of_the_sample() {
             "list_plan_feedback",
             "list_questions",
             "list_news",
+            "list_notes",
             "get_dates",
             "preview_review",
             "get_week_brief",

@@ -2,6 +2,7 @@
 
 mod checks;
 mod clean_up;
+mod items;
 mod last_look;
 mod news;
 mod news_pieces;

@@ -1,0 +1,164 @@
+//! A writer's items against their note, and what a correction does to a post's words.
+
+use assistant::items::{self, ReadItem, ReadNote, Rewording, quotes_instruction};
+use assistant::week::notes::Note;
+use assistant::week::{Plan, Unreadable, form};
+use domain::days::Days;
+use domain::document::instruction::Instruction;
+use domain::document::news::{Item, Kind, News, ReadBy};
+use jiff::civil::{Date, date};
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+use serde_json::{Value, json};
+
+use crate::week_checks::week;
+
+/// The 4th is a Monday.
+const fn march(day: i8) -> Date {
+    date(2030, 3, day)
+}
+
+fn note(text: &str) -> Note {
+    Note { id: "01234567-89ab-7def-8123-456789abcdef".parse().unwrap(), text: text.to_owned(), written: march(6) }
+}
+
+fn read(text: &str, answered: &Value) -> Option<ReadNote> {
+    let plan = Plan::read(&json!({ "items": answered }).to_string()).ok()?;
+    items::read(&note(text), &plan.items, Some("en"), "Quay Bakery")
+}
+
+/// The item of a note that is all one item.
+fn item(words: &str, mut answered: Value) -> Item {
+    answered["words"] = json!(words);
+    match read(words, &json!([answered])).unwrap().items.remove(0).1 {
+        ReadItem::ForCustomers(item) => item,
+        ReadItem::Instruction(_) => panic!("{words}"),
+    }
+}
+
+#[test]
+fn an_items_words_are_its_notes_own_and_the_rest_is_left_over() {
+    let text = "Rye  is\n£5.50 and no emoji. Ring the plumber";
+    let answered = json!([
+        { "words": "rye is £5.50.", "kind": "offer" },
+        { "words": "no emoji", "kind": "instruction" },
+        { "words": "£5.50 and no emoji", "kind": "news" },
+        { "words": "Rye is £5", "kind": "offer" },
+        { "words": "Ring the plumber", "kind": "reminder" },
+    ]);
+    let found = read(text, &answered).unwrap();
+    assert_eq!(
+        Vec::from_iter(found.items.iter().map(|(place, _)| &text[place.clone()])),
+        ["Rye  is\n£5.50", "no emoji"]
+    );
+    assert_eq!(Vec::from_iter(found.left_over.iter().map(|place| &text[place.clone()])), [". Ring the plumber"]);
+}
+
+#[test]
+fn impossible_and_doubtful_days_become_a_question() {
+    for (words, answered) in [
+        ("Tasting soon", json!({ "kind": "event", "from": "2030-02-30" })),
+        ("Tasting soon", json!({ "kind": "event", "from": "2030-03-20", "until": "2030-03-19" })),
+        ("Tasting soon", json!({ "kind": "event", "until": "2032-03-20" })),
+        ("Shut for the floor, Friday the 14th", json!({ "kind": "closure", "closed": ["2030-03-14"] })),
+        ("Tasting on 21 March", json!({ "kind": "event", "from": "2030-03-22", "until": "2030-03-22" })),
+        ("We are closed 18-22 March", json!({ "kind": "closure", "closed": ["2030-03-18", "2030-03-22"] })),
+    ] {
+        assert!(item(words, answered.clone()).question.is_some(), "{words} {answered}");
+    }
+}
+
+#[test]
+fn right_days_are_kept_and_a_missing_last_day_is_a_week_away() {
+    let closure = item("We are closed 18-22 March", json!({ "kind": "closure", "closed": ["2030-03-18/2030-03-22"] }));
+    assert_eq!((closure.closed.len(), closure.days.until, closure.question), (5, Some(march(22)), None));
+    assert_eq!(item("Noor has joined us", json!({ "kind": "news" })).days.until, Some(march(12)));
+    assert_eq!(item("Noor joins us", json!({ "kind": "news", "from": "2030-03-18" })).days.until, Some(march(24)));
+    assert_eq!(item("Best rye ever", json!({ "kind": "review", "until": "2030-03-18" })).days, Days::ALL);
+}
+
+#[test]
+fn the_request_for_items_is_no_answer() {
+    let mut week = week();
+    week.notes = vec![note("Closed on Friday")];
+    let brief = week.brief();
+    assert!(brief.contains(&format!("{} (typed on Wednesday, 2030-03-06)", week.notes[0].label())));
+    assert_eq!(Plan::read(&brief), Err(Unreadable::IsBrief));
+}
+
+#[test]
+fn an_instruction_is_quoted_whole_or_by_a_clause() {
+    let wish = "Only 3 posts this week please, and mention the apple pie.";
+    assert!(quotes_instruction("Fresh rye! only 3 posts this week, please", wish));
+    assert!(!quotes_instruction("Try the apple pie this week.", wish));
+}
+
+fn news(text: &str, days: Days) -> News {
+    News { text: text.to_owned(), item: Item::new(Kind::Event, march(6), days, ReadBy::Person) }
+}
+
+/// The reworded post, and its outdated words.
+fn reworded(old: &News, new: &News, post: &str) -> (String, Vec<String>) {
+    let rewording = Rewording::new(old, new);
+    let text = rewording.applied_to(post);
+    assert_eq!(rewording.applied_to(&text), text);
+    (text, Vec::from_iter(rewording.outdated_in(post, march(7))))
+}
+
+#[test]
+fn a_corrected_value_is_replaced_only_if_its_successor_is_certain() {
+    for (old, new, post, expected, outdated) in [
+        (
+            "Pie £5 at 7pm",
+            "Pie £6 at 8pm",
+            "From 7pm: pie for £5, tea for £2",
+            "From 8pm: pie for £6, tea for £2",
+            vec![],
+        ),
+        ("Pie £5", "Pie £5.50", "Pie £5, or a tray: Pie £50", "Pie £5.50, or a tray: Pie £50", vec![]),
+        ("Pie £5, tart £6", "Pie £6, tart £7", "A pie is £5", "A pie is £5", vec!["£5"]),
+        ("Pie £5", "Pie is back", "Only £5", "Only £5", vec!["£5"]),
+        ("Rye is new.", "Rye is new. Try it.", "Hello! Rye is new.", "Hello! Rye is new. Try it.", vec![]),
+    ] {
+        let (text, found) = reworded(&news(old, Days::ALL), &news(new, Days::ALL), post);
+        assert_eq!((text.as_str(), Vec::from_iter(found.iter().map(String::as_str))), (expected, outdated));
+    }
+}
+
+#[test]
+fn a_corrected_day_is_respelled_and_a_relative_one_is_outdated() {
+    let on = |day| news("Quiz night", Days::only(march(day)));
+    let (text, outdated) = reworded(&on(21), &on(22), "Quiz on Thursday, March 21st");
+    assert_eq!((text.as_str(), outdated.len()), ("Quiz on Friday, March 22nd", 0));
+    assert_eq!(reworded(&on(8), &on(15), "Quiz tomorrow!").1, ["tomorrow"]);
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 128, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+    #[test]
+    fn any_item_has_words_of_its_note_and_possible_days(
+        text in "[aé語5£., \n*]{1,40}",
+        skipped in 0..20_usize,
+        days in prop::collection::vec("(20[23][0-9]-[01][0-9]-[0-3][0-9])?", 3),
+        kind in prop::sample::select(vec!["offer", "closure", "event", "review", "instruction"]),
+    ) {
+        let words: String = text.chars().skip(skipped).collect();
+        let answered = json!([{ "words": words, "kind": kind, "from": days[0], "until": days[1], "closed": [days[2]] }]);
+        for (place, item) in read(&text, &answered).map(|found| found.items).unwrap_or_default() {
+            prop_assert!(text.get(place).is_some_and(|words| words.contains(char::is_alphanumeric)));
+            let ReadItem::ForCustomers(item) = item else { continue };
+            prop_assert!(!item.days.is_empty() && !item.days.is_over(item.written));
+            prop_assert!(item.closed.iter().all(|day| item.days.contains(*day)));
+        }
+    }
+
+    #[test]
+    fn any_notes_fit_the_short_form(notes in prop::collection::vec(("[aé語\"<| \n]{1,10}", 1..400_usize), 0..6)) {
+        let mut week = week();
+        week.notes = notes.iter().map(|(text, times)| note(&text.repeat(*times))).collect();
+        week.instructions = week.notes.iter().map(|note| Instruction { text: note.text.clone(), ..Instruction::default() }).collect();
+        form::shorten(&mut week);
+        prop_assert!(week.brief().chars().count() <= 10_000);
+    }
+}

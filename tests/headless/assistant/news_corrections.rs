@@ -1,0 +1,97 @@
+//! Correcting an item corrects its posts, and adds none.
+
+use serde_json::{Value, json};
+
+use super::Scene;
+use super::news_notes::{Asked, OFFER, paste, undo};
+use super::questions::midweek;
+use super::week_plan::{drafts, edit, list, schedule, set_up, stored};
+
+/// A writer's post with a card, in the week's second slot. Returns its item's id too.
+fn offered(scene: &Scene) -> (Asked, Value) {
+    set_up(&scene.laptop, &["x"]);
+    let asked = Asked::new(&scene.laptop, OFFER);
+    let mut post = asked.post(1, "Our plum slice is £3.20.", OFFER);
+    post["card"] = json!({ "headline": "Plum slice", "price": "£3.20" });
+    let item = json!({ "note": asked.label, "words": OFFER, "kind": "offer", "until": asked.day(12) });
+    let id = paste(&scene.laptop, &json!({ "items": [item], "posts": [post] }))["items"][0].take();
+    (asked, id)
+}
+
+fn card(scene: &Scene, draft: &Value) -> String {
+    let cards = scene.ask("find_cards", json!({ "media": [draft["image"]["media"]] }));
+    cards[0]["card"]["text"]["slides"].to_string()
+}
+
+#[test]
+fn a_touched_draft_gets_the_new_price_and_no_twin() {
+    let scene = midweek();
+    set_up(&scene.laptop, &["x"]);
+    let saved = scene.ask("save_news", json!({ "text": "The quince tart costs £3.10." }));
+    edit(&scene.laptop, &drafts(&scene.laptop)[0], "Quince tart for £3.10, come early!");
+    let before = drafts(&scene.laptop);
+    let corrected =
+        scene.ask("save_news", json!({ "news": saved["news"]["id"], "text": "The quince tart costs £3.40." }));
+    let week = drafts(&scene.laptop);
+    assert_eq!(json!([week.len(), week[0]["post"]]), json!([1, saved["post"]]));
+    assert_eq!(week[0]["text"], "Quince tart for £3.40, come early!");
+    assert!(card(&scene, &week[0]).contains("£3.40") && !card(&scene, &week[0]).contains("£3.10"));
+    undo(&scene, &corrected);
+    assert_eq!(drafts(&scene.laptop), before);
+}
+
+#[test]
+fn a_writers_draft_follows_in_caption_card_and_days_and_stays_unedited() {
+    let scene = midweek();
+    let (asked, item) = offered(&scene);
+    let change = json!({ "item": item, "text": OFFER.replace("3.20", "2.90"), "days": { "until": asked.day(20) } });
+    let corrected = scene.ask("correct_item", change);
+    let week = drafts(&scene.laptop);
+    assert_eq!(corrected["corrected"], json!([week[0]["post"]]));
+    assert_eq!(json!([week.len(), week[0]["text"], week[0]["edited"]]), json!([1, "Our plum slice is £2.90.", false]));
+    assert!(card(&scene, &week[0]).contains("£2.90"));
+    assert_eq!(stored(&scene.laptop, &week[0])["draft"]["days"], json!({ "until": asked.day(20) }));
+    assert_eq!(list(&schedule(&scene.laptop, &week)["scheduled"]).len(), 1);
+}
+
+#[test]
+fn a_scheduled_post_that_a_correction_makes_wrong_does_not_go_out_by_itself() {
+    for (case, status) in ["in_review", "draft", "draft", "draft"].into_iter().enumerate() {
+        let scene = midweek();
+        let (asked, item) = offered(&scene);
+        let changes = [
+            json!({ "item": item, "text": OFFER.replace("3.20", "2.90") }),
+            json!({ "item": item, "text": "plum slice with cream for a while" }),
+            json!({ "item": item, "days": { "until": asked.day(1) } }),
+            json!({ "item": item, "kind": "instruction" }),
+        ];
+        let week = drafts(&scene.laptop);
+        schedule(&scene.laptop, &week);
+        let corrected = scene.ask("correct_item", changes[case].clone());
+        assert_eq!(corrected["stopped"], json!([week[0]["post"]]), "{}", changes[case]);
+        assert_eq!(stored(&scene.laptop, &week[0])["status"], status, "{}", changes[case]);
+    }
+}
+
+#[test]
+fn a_value_that_has_no_successor_holds_its_post() {
+    let scene = midweek();
+    let (_, item) = offered(&scene);
+    scene.ask("correct_item", json!({ "item": item, "text": "plum slice with cream for a while" }));
+    let warnings = scene.ask("list_plan_warnings", json!({}))["drafts"][0]["warnings"].take();
+    assert_eq!(warnings[0]["words"], "£3.20");
+    assert_eq!(schedule(&scene.laptop, &drafts(&scene.laptop))["scheduled"], json!([]));
+}
+
+#[test]
+fn impossible_days_are_refused() {
+    let scene = midweek();
+    let (asked, item) = offered(&scene);
+    for days in [
+        json!({ "until": asked.day(-1) }),
+        json!({ "until": asked.day(400) }),
+        json!({ "from": asked.day(5), "until": asked.day(4) }),
+    ] {
+        assert!(scene.laptop.call("correct_item", json!({ "item": item, "days": days })).is_err(), "{days}");
+    }
+}
