@@ -35,6 +35,7 @@ const READS_GERMAN: &[&str] = &[
     "crates/app/engine-assistant/src/ai/website/bio.rs",
     "crates/app/engine-import/src/import/names.rs",
     "crates/app/engine-metrics/src/search.rs",
+    "crates/lib/days/src/words.rs",
     "crates/lib/facts/src/questions.rs",
     "crates/lib/meaning/src/",
     "crates/net/networks/src/language.rs",
