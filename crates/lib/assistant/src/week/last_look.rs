@@ -216,18 +216,13 @@ fn wrong_words(draft: &Finished, mistake: &Value, source: &str) -> Option<Vec<Fi
     named.iter().take(FINDINGS_MAX).map(finding).collect()
 }
 
-/// A fix is data from outside. It may bring no number, link or mention that both its sentence and the source lack.
+/// A fix is data from outside, so it is checked as a post is. It may keep what its sentence says.
 fn adds_nothing(fix: &str, sentence: &str, source: &str) -> bool {
-    let given = format!("{sentence}\n{source}");
-    let digits = |text: &str| {
-        let runs = text.split(|letter: char| !letter.is_numeric()).filter(|run| !run.is_empty());
-        Vec::from_iter(runs.map(str::to_owned))
-    };
-    let known_digits = digits(&given);
-    let known = References::of(&given);
+    let read = |text| meaning::Text::new(text, None);
+    let known = References::of(&format!("{sentence}\n{source}"));
     let References { links, mentions } = References::of(fix);
     fix.chars().count() <= SENTENCE_MAX
-        && digits(fix).iter().all(|run| known_digits.contains(run))
+        && meaning::mistakes(&read(source), &[read(sentence)], &[], &read(fix)).is_empty()
         && links.keys().all(|link| known.links.contains_key(link))
         && mentions.keys().all(|mention| known.mentions.contains_key(mention))
 }

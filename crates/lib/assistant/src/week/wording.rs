@@ -59,7 +59,7 @@ two-liner, a plain useful tip, a short story. At most three in seven sell."
 pub(super) const RULES: &str = "\
 - You may imagine the reader's situation, but everything about the business comes from the material. Add no price, \
 date, number, name, offer, promise, result, anecdote or detail of your own, and calculate nothing.
-- Leave out whatever is over or sold out, undated news, placeholder text, forms, legal notices and other parts of the \
+- Leave out whatever is over or sold out, undated news, a template's sample text and its photos, forms, legal notices and other parts of the \
 page itself.
 - `support` lists the source's words that the post uses, copied exactly, in the source's language. Every price, date, \
 time, number, name and claim (such as \"free\" or \"handmade\") in the post, on its card or in its slides must be in \
