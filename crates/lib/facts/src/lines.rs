@@ -1,5 +1,6 @@
 //! Reads a fact's text as sections of lines. Wrapped sentences are joined, and so are days and the hours below them.
 
+use std::collections::HashMap;
 use std::iter::Peekable;
 
 use meaning::Kind;
@@ -103,7 +104,34 @@ pub(crate) fn sections(text: &str, avoid: bool) -> Vec<Section> {
         }
     }
     sections.push(section);
+    drop_field_labels(&mut sections);
     sections
+}
+
+/// A word that stands before one item's price after another, as "Prijs" does, is no item's name.
+fn drop_field_labels(sections: &mut [Section]) {
+    // for each label, how often it is a box's only one, and how often it isn't
+    let mut uses = HashMap::<String, (usize, usize)>::new();
+    for section in sections.iter() {
+        for (at, line) in section.lines.iter().enumerate() {
+            let Line::Priced(cells) = line else { continue };
+            let is_text = |at: usize| matches!(section.lines.get(at), Some(Line::Text(_)));
+            let is_only = is_text(at.wrapping_sub(1)) && (is_text(at + 1) || at + 1 == section.lines.len());
+            let (only, other) = uses.entry(cells.first().cloned().unwrap_or_default()).or_default();
+            *(if is_only { only } else { other }) += 1;
+        }
+    }
+    let is_field = |label: &String| {
+        let is_repeated = |&(only, other): &(usize, usize)| other == 0 && (only > 2 || (only == 2 && uses.len() == 1));
+        !label.contains(' ') && uses.get(label).is_some_and(is_repeated)
+    };
+    for line in sections.iter_mut().flat_map(|section| &mut section.lines) {
+        if let Line::Priced(cells) = line
+            && let Some(label) = cells.first_mut().filter(|label| is_field(label))
+        {
+            label.clear();
+        }
+    }
 }
 
 fn paragraph<'a>(first: &'a str, lines: &mut Peekable<impl Iterator<Item = &'a str>>, are_bare: bool) -> String {

@@ -178,7 +178,10 @@ fn is_fragment(text: &str) -> bool {
 /// How much a line looks like a name rather than a description.
 fn likeness(text: &str) -> u8 {
     let (name, words) = (text.split('(').next().unwrap_or(text), words(text));
+    // "Duration: 20 minutes" describes an item
+    let is_field = text.split_once(": ").is_some_and(|(_, value)| value.starts_with(char::is_numeric));
     if is_fragment(text)
+        || is_field
         || !text.contains(char::is_alphabetic)
         || words.first().is_some_and(|word| word.is(Class::With))
     {

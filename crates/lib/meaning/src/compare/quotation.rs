@@ -124,7 +124,7 @@ fn neighbours(text: &Text<'_>, found: &Found) -> [Option<usize>; 2] {
     let end = found.tokens.end;
     // a comma may stand between a street and its number
     let start = found.tokens.start - usize::from(text.word(found.tokens.start.wrapping_sub(1)) == ",");
-    [start.checked_sub(1).filter(|_| text.gap(start) != Gap::Line), Some(end).filter(|_| text.gap(end) != Gap::Line)]
+    [start.checked_sub(1).filter(|_| text.gap(start) != Gap::Line), (text.gap(end) != Gap::Line).then_some(end)]
 }
 
 /// Whether both count the same thing, follow the same street, or are the same end of a range.
