@@ -28,6 +28,7 @@ use super::findings::Findings;
 use super::news_items::{Stored, fact_of};
 use super::news_reminder::{first_draft, is_reminder, reminder, reminder_day};
 use super::stored::{self, Entry};
+use super::true_days::Named;
 
 /// Characters of a sentence that a warning quotes.
 const QUOTED_MAX: usize = 200;
@@ -113,17 +114,15 @@ fn is_as_typed(entry: &Entry) -> bool {
     entry.proposal.topic.is_own() && entry.is_unwritten()
 }
 
-/// A post's `own` days once its item's have changed. An end that was one of the item's moves with it.
-fn followed_days(own: Days, old: Days, new: Days) -> Days {
-    if old == new {
-        return own;
-    }
+/// A post's `own` days once its item's have changed. An end that was one of the item's moves with it, up to the `last` day
+/// that its words allow.
+fn followed_days(own: Days, old: Days, new: Days, last: Option<Date>) -> Days {
     let moved = |day: Option<Date>| match day {
         _ if day == old.until => new.until,
         Some(_) if day == old.from => new.from.or(new.until),
         _ => day,
     };
-    let until = moved(own.until).into_iter().chain(new.until).min();
+    let until = moved(own.until).into_iter().chain(new.until).chain(last).min();
     Days {
         from: own.from.and_then(|from| moved(Some(from))).filter(|from| until.is_none_or(|until| *from <= until)),
         until,
@@ -194,7 +193,12 @@ impl Correction<'_> {
             outdated.insert(wrong.chars().take(QUOTED_MAX).collect());
         }
 
-        let days = followed_days(entry.post.draft.days, self.old.item.days, self.new.item.days);
+        let mut days = entry.post.draft.days;
+        if self.old.item.days != self.new.item.days {
+            // a later last day doesn't make "closed on Sunday" true after Sunday
+            let named = Named::in_draft(engine, &engine.live_post(post).await?.draft, day).await?.certain();
+            days = followed_days(days, self.old.item.days, self.new.item.days, named.until);
+        }
         let is_asked = self.new.item.question.is_some() && self.old.item.question.is_none();
         if entry.post.schedule.is_some() && (!outdated.is_empty() || !days.contains(day) || is_asked) {
             followed.stop(self.call, post).await?;
