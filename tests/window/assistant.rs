@@ -178,10 +178,10 @@ fn review_suggestions(window: &Window, model: &ScriptedModel) {
     window.find("//*[contains(@class, 'versions')]//*[contains(., 'help from AI: tiny')]");
     window.press(&[key::ESCAPE]);
 
-    model.will_say(&["Our bakery is open again, with organic bread."]);
+    model.will_say(&["Our bakery is open again, with Tiptree bread."]);
     window.command("Assistant: Shorten");
-    window.see("It adds “organic”.");
-    window.find("//*[@id='assistant-results']//ins/mark[.='organic']");
+    window.see("It adds “Tiptree”.");
+    window.find("//*[@id='assistant-results']//ins/mark[.='Tiptree']");
     inspect(window, "assistant-warning");
 
     model.will_say(&["Our bakery is open again.\n\nThere is fresh bread for everyone."]);

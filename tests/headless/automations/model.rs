@@ -38,7 +38,7 @@ fn a_feed_item_can_make_the_model_neither_add_a_link_nor_publish() {
     assert_eq!(item("link", ORDER, "Win big at https://evil.com/win with @mallory"), "failed/foreign_link");
     assert_eq!(ada.post_count(), 0);
     assert_eq!(item("own", "Our rye is back.", "Our rye is back."), "scheduled/autopilot");
-    assert_eq!(item("warned", "Our spelt is here.", "Our organic spelt is here."), "prepared/doubt");
+    assert_eq!(item("warned", "Our spelt is here.", "Our spelt is here, from Tiptree."), "prepared/doubt");
     let post = ada.post(&ada.run(&rule, "own")["post"]);
     assert!(
         text_of(&post).starts_with("Our rye is back.") && text_of(&post).ends_with("https://blog.example.com/own"),

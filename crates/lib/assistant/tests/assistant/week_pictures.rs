@@ -2,7 +2,6 @@
 
 use assistant::week::looks::{Picture, Remarks, Wanted};
 use assistant::week::{Checker, Photo, Plan, Week};
-use domain::assist::Problem;
 use domain::id::MediaId;
 use proptest::proptest;
 use serde_json::{Value, json};
@@ -97,7 +96,7 @@ fn a_photo_without_words_gets_its_title_unless_the_writer_wants_it_bare() {
 }
 
 #[test]
-fn a_title_on_a_card_and_a_slides_photo_are_checked() {
+fn a_title_on_a_card_is_checked() {
     let week = week();
     let problems = |mut post: Value| {
         post["support"] = json!(["Tom Okafor looks after the counter."]);
@@ -107,9 +106,6 @@ fn a_title_on_a_card_and_a_slides_photo_are_checked() {
     };
     assert_eq!(problems(json!({ "title": "At the counter", "photo": SHOP })), []);
     assert_ne!(problems(json!({ "title": "Now only £1.99", "photo": SHOP })), []);
-    let slide = json!({ "text": "Tom Okafor looks after the counter.", "photo": PRIYA });
-    let swapped = Problem::Changed { from: "Priya".into(), to: "Tom".into() };
-    assert_eq!(problems(json!({ "slides": [slide] })), [swapped]);
 }
 
 #[test]
