@@ -54,6 +54,7 @@ mark-as-posted = Als gepostet markieren
 posted = Gepostet
 undo = Rückgängig
 not-marked = Dieser Beitrag ließ sich nicht markieren. Prüfen Sie ihn am Computer.
+days-over = Die Tage dieses Beitrags sind vorbei. Posten Sie ihn nicht mehr. Falls er schon erschienen ist, bestätigen Sie das am Computer. Andernfalls überspringen Sie ihn.
 withdrawn = Posten Sie das nicht. Der Beitrag wurde am Computer geändert oder gestoppt.
 try-on-computer = Diese Beiträge lassen sich nicht anzeigen. Prüfen Sie sie am Computer.
 upload-title = Fotos und Clips senden

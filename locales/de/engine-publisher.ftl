@@ -64,6 +64,7 @@ reason-breaks-rules = Der Beitrag verstößt gegen eine Regel des Netzwerks: { $
 reason-media-missing = Ein Bild des Beitrags fehlt auf diesem Computer.
 reason-on-hold = Er war angehalten, als seine Zeit kam.
 reason-outside-days = Er stimmt an dem Tag nicht, an dem er erscheinen würde.
+days-over = Die Tage dieses Beitrags sind vorbei. Posten Sie ihn nicht mehr. Falls er schon erschienen ist, bestätigen Sie das. Andernfalls überspringen Sie ihn.
 reason-your-choice = Das haben Sie so entschieden.
 
 ## Details, which follow a colon in one of the reasons

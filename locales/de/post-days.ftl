@@ -12,6 +12,8 @@ only-on = Dieser Beitrag stimmt nur am { $day }.
 only-between = Dieser Beitrag stimmt nur vom { $first } bis zum { $last }.
 on-no-day = Der erste Tag dieses Beitrags liegt nach seinem letzten.
 outside = { $days } An einem anderen Tag kann er nicht erscheinen. Ändern Sie seine Zeit oder seine Tage.
+over = Die Tage dieses Beitrags sind vorbei. Posten Sie ihn nicht mehr. Falls er schon erschienen ist, bestätigen Sie das. Andernfalls überspringen Sie ihn.
+stopped = Gestoppt: stimmt an diesem Tag nicht
 not-sent = Der Beitrag stimmt an dem Tag nicht, an dem er erscheinen würde. Deshalb wurde nichts gesendet. Korrigieren Sie ihn und ändern Sie seine Tage, oder überspringen Sie ihn.
 move-title =
     { $count ->

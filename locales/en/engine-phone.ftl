@@ -78,6 +78,7 @@ mark-as-posted = Mark as posted
 posted = Posted
 undo = Undo
 not-marked = This post couldn’t be marked. Check it on your computer.
+days-over = This post’s days are over, so don’t post it. If you already did, mark it as posted on your computer. Otherwise skip it.
 withdrawn = Don’t post this. It was changed or stopped on your computer.
 try-on-computer = These posts can’t be shown. Check them on your computer.
 

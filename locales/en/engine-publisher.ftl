@@ -80,6 +80,7 @@ reason-breaks-rules = The post does not meet the network's requirements: { $deta
 reason-media-missing = One of the post's images is missing from this computer.
 reason-on-hold = It was on hold when it was due.
 reason-outside-days = It isn’t true on the day on which it would go out.
+days-over = This post’s days are over, so don’t post it. If you already did, mark it as posted. Otherwise skip it.
 reason-your-choice = You chose this.
 
 ## Details, which follow a colon in one of the reasons

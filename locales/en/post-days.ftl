@@ -19,6 +19,8 @@ only-between = This post is true only from { $first } until { $last }.
 on-no-day = This post’s first day is after its last day.
 # $days (String)
 outside = { $days } It can’t go out on another day, so change its time or its days.
+over = This post’s days are over, so don’t post it. If you already did, mark it as posted. Otherwise skip it.
+stopped = Stopped: not true on this day
 not-sent = The post isn’t true on the day on which it would go out, so nothing was sent. Correct it and change its days, or skip it.
 # $count (Number)
 move-title =

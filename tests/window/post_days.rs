@@ -40,12 +40,23 @@ fn a_post_that_says_tomorrow_is_asked_about_and_its_days_refuse_a_move() {
     let editor = format!("#/compose/{}", post.as_str().unwrap());
     window.show(&editor, "#pick-time");
     by_id(&window, "pick-time").click();
+    by_id(&window, "schedule-date").write("15 Oct 2026");
+    window.find("//*[contains(@class, 'picker card')]//button[contains(@class, 'go')]").click();
+    window.see("It says “tomorrow”, which may be wrong on");
+    by_id(&window, "move-cancel").click();
+    assert_eq!(due(), "2026-10-14T10:00:00");
+    by_id(&window, "pick-time").click();
     by_id(&window, "limit-days").click();
     by_id(&window, "true-until").write("14 Oct 2026");
     until_is("its days", &json!({ "until": "2026-10-14" }), PATIENCE, days);
     inspect(&window, "post-days");
     move_later();
     window.see("It can’t go out on another day");
+
+    let mut early = stored();
+    early["draft"]["days"] = json!({ "until": "2026-10-13" });
+    window.call("edit_draft", &json!({ "post": post, "read": early["version"], "draft": early["draft"] }));
+    window.show("#/calendar", ".month .ev .client-icon.changes_requested");
 
     window.show(&editor, "#allow-any-day");
     by_id(&window, "allow-any-day").click();

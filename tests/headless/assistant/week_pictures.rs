@@ -319,3 +319,27 @@ fn a_writers_name_replaces_a_guess_before_the_cards_are_drawn() {
     let suggested = import(&scene, "The Crumb")["suggested_name"].take();
     assert_eq!(json!([name(&scene), suggested]), json!(["Whitby", "The Crumb"]), "the user has chosen the guess");
 }
+
+#[test]
+fn an_accepted_name_reaches_the_description_and_is_undone_in_one_step() {
+    let scene = Scene::bare();
+    let persona = set_up(&scene.laptop, &["linkedin"]);
+    scene.ask("save_fact", json!({ "persona": persona, "title": "History", "text": "We trade as Nora’s Oven." }));
+    let proposal = json!({ "persona": persona, "name": "Whitby", "description": "Whitby is our family’s bakery." });
+    scene.ask("accept_persona", json!({ "proposal": proposal }));
+    let answer = answer(&brief(&scene, next_week()));
+    let imported = paste(&scene, &json!({ "business": "Nora’s Oven", "posts": answer["posts"] }));
+    assert_eq!(imported["suggested_name"], "Nora’s Oven");
+    let is_called = |name: &str| {
+        assert_eq!(scene.ask("list_personas", json!({}))[0]["persona"]["text"]["name"], name);
+        let facts = scene.ask("list_facts", json!({ "persona": persona })).to_string();
+        assert!(facts.contains(&format!("{name} is our family’s bakery.")), "{facts}");
+    };
+
+    let accepted = scene.ask("answer_suggested_name", json!({ "persona": persona, "accept": true }));
+    is_called("Nora’s Oven");
+    scene.ask("undo", json!({ "undo": accepted["undo"] }));
+    is_called("Whitby");
+    scene.ask("undo", json!({ "undo": scene.ask("list_changes", json!({}))["redo"][0]["undo"] }));
+    is_called("Nora’s Oven");
+}

@@ -56,6 +56,44 @@ fn an_offer_is_not_moved_copied_or_handed_over_after_its_last_day() {
 }
 
 #[test]
+fn a_post_that_was_handed_over_says_that_its_days_are_over_and_can_be_marked_or_skipped() {
+    let laptop = Computer::at(MONDAY);
+    let account = ada::add_manual(&laptop, "linkedin", "bakery");
+    let posts = ["Two loaves for the price of one.", "Free coffee."].map(|text| scheduled(&laptop, &account, text, 5));
+    for post in &posts {
+        set_days(&laptop, post, json!({ "until": "2027-01-05" }));
+    }
+    let laptop = laptop.restarted_after(Duration::from_hours(27));
+    for post in &posts {
+        ada::until_status(&laptop, post.as_str().unwrap(), "your_turn");
+    }
+    let sentence = |laptop: &Computer| ask(laptop, "get_today", json!({}))["trouble"][0]["sentence"].to_string();
+    assert!(sentence(&laptop).contains("Post this on LinkedIn"));
+
+    let laptop = laptop.restarted_after(Duration::from_hours(24));
+    assert!(sentence(&laptop).contains("days are over"), "{}", sentence(&laptop));
+    assert_eq!(ask(&laptop, "list_manual_posts", json!({}))["posts"], json!([]));
+    let [posted, skipped] = posts.each_ref().map(|post| post.as_str().unwrap());
+    let job = |post: &str| ada::jobs(&laptop, post).remove(0);
+    ask(&laptop, "mark_posted", json!({ "jobs": [job(posted)["id"]], "posted": true }));
+    ask(&laptop, "decide_job", json!({ "job": job(skipped)["id"], "decision": domain::job::Decision::Skip }));
+    assert_eq!(json!([job(posted)["state"], job(skipped)["state"]]), json!(["published", "skipped"]));
+}
+
+#[test]
+fn the_calendar_learns_which_posts_are_outside_their_days() {
+    let laptop = Computer::at(MONDAY);
+    let account = ada::add_manual(&laptop, "linkedin", "bakery");
+    let posts = [5, 7].map(|day| scheduled(&laptop, &account, &format!("Offer number {day}"), day));
+    for post in &posts {
+        set_days(&laptop, post, json!({ "until": "2027-01-06" }));
+    }
+    assert_eq!(ask(&laptop, "list_posts_outside_days", json!({})), json!([posts[1]]));
+    set_days(&laptop, &posts[1], json!({}));
+    assert_eq!(ask(&laptop, "list_posts_outside_days", json!({})), json!([]));
+}
+
+#[test]
 fn a_move_is_questioned_only_if_it_would_make_the_words_wrong() {
     let laptop = Computer::at(MONDAY);
     let account = ada::add_manual(&laptop, "linkedin", "bakery");

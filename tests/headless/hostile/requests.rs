@@ -554,6 +554,7 @@ impl Scene {
                 "preview_posts_change",
                 json!({ "posts": [self.post], "change": { "change": "replace_text", "find": "a", "with": "b" } }),
             ),
+            ("list_posts_outside_days", json!({})),
             ("check_move", json!({ "posts": [self.post, NOBODY], "change": { "change": "shift", "days": 1 } })),
             ("duplicate_posts", json!({ "posts": [self.post, NOBODY], "days": 7 })),
             ("publish_now", json!({ "post": self.post, "read": 1 })),

@@ -31,7 +31,7 @@ const UNSCOPED: &str = "
     get_conversation list_conversation_viewers get_job_log save_images get_machine_backup get_alarms get_phone_posts
     preview_posts_change check_move get_headline_font get_website find_cards get_file_texts list_countries
     get_phone_page get_look preview_look get_card_design list_cards_to_redraw get_suggested_name
-    get_replaced_name list_posted_early";
+    get_replaced_name list_posted_early list_posts_outside_days";
 
 /// They need a model or a file.
 const NOT_RUN: [&str; 5] =

@@ -74,6 +74,7 @@ async fn next_designs(call: &Call, old: &Shown) -> Result<Vec<Design>, ApiError>
             size,
             side: Some(preview::SIDE_MIN),
             position: Some((index, card.slides.len())),
+            points: card.slides.iter().filter_map(Slide::point).collect(),
         };
         previews.push(preview(call, PreviewDesign { card, look, design: old.recipe.design_of(index) }));
     }

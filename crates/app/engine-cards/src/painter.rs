@@ -35,6 +35,8 @@ pub(crate) struct Page {
     pub index: usize,
     /// The number of slides.
     pub count: usize,
+    /// The headlines of all inner slides.
+    pub points: Vec<String>,
     pub size: Size,
 }
 
@@ -99,7 +101,7 @@ impl Painter {
         let fields = &page.slide.fields;
         let size = cards::Size { width: page.size.width, height: page.size.height };
         let slide =
-            (page.count > 1).then(|| cards::Slide { number: narrow(page.index + 1), count: narrow(page.count) });
+            (page.count > 1).then(|| cards::Slide::among(narrow(page.index + 1), narrow(page.count), &page.points));
         let brand = &self.brand;
         let headline_font = self.headline_font.as_ref();
         let design = &design(&page.design, page.slide.focus);

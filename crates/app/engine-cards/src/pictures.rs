@@ -72,7 +72,9 @@ fn missing(recipe: &Recipe, sizes: &[CardSize]) -> Vec<Missing> {
     for (index, slide) in card.slides.iter().enumerate() {
         for &size in sizes.iter().filter(|size| card.pictures_of(index).all(|picture| picture.size != **size)) {
             let design = recipe.design_of(index);
-            let page = Page { slide: slide.clone(), design, index, count: card.slides.len(), size: size.pixels() };
+            let points = card.slides.iter().filter_map(Slide::point).collect();
+            let page =
+                Page { slide: slide.clone(), design, index, count: card.slides.len(), points, size: size.pixels() };
             let photo = slide.photo.map(|id| (id, Arc::clone(photos.entry(id).or_default())));
             missing.push(Missing { page, size, photo });
         }

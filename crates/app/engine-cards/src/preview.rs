@@ -55,7 +55,7 @@ async fn preview_design(call: &Call, command: PreviewDesign) -> Result<DesignPre
 
 #[boxed::boxed]
 pub(crate) async fn preview(call: &Call, command: PreviewDesign) -> Result<DesignPreview, ApiError> {
-    let PreviewCard { persona, slide, style, size, side, position } = command.card;
+    let PreviewCard { persona, slide, style, size, side, position, points } = command.card;
     let call = &call.for_persona(persona.or(call.persona())).await?;
     let design = command.design.checked().map_err(invalid)?;
     let look = looks::requested(command.look, looks::of(call).await?, style)?;
@@ -69,7 +69,7 @@ pub(crate) async fn preview(call: &Call, command: PreviewDesign) -> Result<Desig
         ));
     }
     let design = design.nearest(look, style, index);
-    let page = Page { slide, design, index, count, size: size.pixels().within(Size::new(side, side)) };
+    let page = Page { slide, design, index, count, points, size: size.pixels().within(Size::new(side, side)) };
     let folder = call.engine.content_folder();
     let branding = brand::of(call).await?;
     call.decoding(move || {
@@ -140,7 +140,7 @@ async fn preview_look(call: &Call, command: PreviewLook) -> Result<LookPreview, 
     let slide = Slide { template: "headline".to_owned(), fields, ..Slide::default() };
     let Prepared { slide, alt, .. } = prepared(call, slide).await?;
     let size = CardSize::Portrait.pixels().within(Size::new(imaging::PREVIEW_SIDE, imaging::PREVIEW_SIDE));
-    let page = Page { slide, design: Design::default(), index: 0, count: 1, size };
+    let page = Page { slide, design: Design::default(), index: 0, count: 1, points: Vec::new(), size };
     let folder = call.engine.content_folder();
     call.decoding(move || {
         let mut painter = Painter::new(folder, ImageSize::Preview, branding, Style::default(), look)?;

@@ -93,7 +93,8 @@ pub async fn in_background(work: impl Future<Output = ()>) {
 pub enum History {
     #[default]
     New,
-    /// It takes back the log entry with this number. A batch of an import continues it instead.
+    /// It takes back the log entry with this number. A batch of an import, or what is renamed with a persona,
+    /// continues it instead.
     Follows(u64),
     /// The user didn't ask for it, so undo and redo skip it.
     Unlisted,

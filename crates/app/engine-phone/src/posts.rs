@@ -59,7 +59,10 @@ async fn list(call: &Call, jobs: &[JobId]) -> Result<Response, ApiError> {
         items.push(match standing {
             Standing::Ready => html::post(engine, &one, &contents::of(engine, &one).await?),
             Standing::Posted => html::closed_post(engine, &one, t.posted(), html::Outcome::Done),
-            Standing::Withheld(_) => html::closed_post(engine, &one, t.withdrawn(), html::Outcome::Stopped),
+            Standing::Withheld(_) => {
+                let why = if one.post.is_expired_at(engine.now()) { t.days_over() } else { t.withdrawn() };
+                html::closed_post(engine, &one, why, html::Outcome::Stopped)
+            }
         });
     }
     // a post has a card for each of its accounts

@@ -92,6 +92,17 @@ pub struct Slide {
     /// From 1.
     pub number: u32,
     pub count: u32,
+    /// The carousel's headlines number its points, so a slide without a number gets none.
+    #[serde(default)]
+    pub has_own_numbers: bool,
+}
+
+impl Slide {
+    /// `points` are the headlines of all the carousel's inner slides.
+    pub fn among(number: u32, count: u32, points: &[String]) -> Self {
+        let is_numbered = |point: &String| points::numbered(point).is_some_and(|(own, _)| own <= count);
+        Self { number, count, has_own_numbers: points.iter().any(is_numbered) }
+    }
 }
 
 #[derive(Clone)]

@@ -87,6 +87,9 @@ pub struct PreviewCard {
     pub side: Option<u32>,
     /// In a carousel, the slide's index from 0 and the number of slides.
     pub position: Option<(usize, usize)>,
+    /// The headlines of the carousel's points. If one starts with a number, the others aren't numbered.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub points: Vec<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -43,6 +43,11 @@ pub struct NamesDay {
     pub to: Date,
 }
 
+/// The scheduled posts that can't go out because they aren't true at their time or, if that has passed, now.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ListPostsOutsideDays {}
+
 /// Copies posts, at most 1,000, with one undo. The result's `changed` lists the copies.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

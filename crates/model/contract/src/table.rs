@@ -256,6 +256,7 @@ macro_rules! commands {
             many::ChangePosts => many::PostsChanged, "change_posts", Writes[Posts, Jobs];
             many::PreviewPostsChange => many::PostsChanged, "preview_posts_change", Reads[Posts];
             many::CheckMove => Vec<many::NamesDay>, "check_move", Reads[Posts];
+            many::ListPostsOutsideDays => Vec<domain::id::PostId>, "list_posts_outside_days", Reads[Posts, Jobs];
             many::DuplicatePosts => many::PostsChanged, "duplicate_posts", Writes[Posts, Jobs];
             instagram_grid::GetInstagramGrid => instagram_grid::InstagramGrid, "get_instagram_grid", Reads[Posts, Jobs, Accounts, Metrics];
             instagram_grid::GetTileImage => Option<String>, "get_tile_image", Reads[Media, Vault];

@@ -73,8 +73,16 @@ impl fmt::Display for Days {
 impl Post {
     /// Whether this instant lies on one of its days, in the zone of its time.
     pub fn is_true_at(&self, at: Timestamp) -> bool {
-        let days = self.draft.days;
-        let zone = || self.schedule.as_ref().and_then(|schedule| TimeZone::get(&schedule.zone).ok());
-        days.is_all() || days.contains(zone().unwrap_or(TimeZone::UTC).to_datetime(at).date())
+        self.draft.days.is_all() || self.draft.days.contains(self.day_of(at))
+    }
+
+    /// Whether this instant lies after its last day.
+    pub fn is_expired_at(&self, at: Timestamp) -> bool {
+        self.draft.days.is_over(self.day_of(at))
+    }
+
+    fn day_of(&self, at: Timestamp) -> Date {
+        let zone = self.schedule.as_ref().and_then(|schedule| TimeZone::get(&schedule.zone).ok());
+        zone.unwrap_or(TimeZone::UTC).to_datetime(at).date()
     }
 }

@@ -57,6 +57,25 @@ fn a_phone_gets_the_files_and_the_text_and_marks_the_post_once() {
 }
 
 #[test]
+fn an_offer_whose_days_are_over_is_not_shown_but_can_be_marked() {
+    let (laptop, account) = bakery();
+    let rye = schedule(&laptop, &account, "Rye is half price", &[1], 60);
+    let mut post = ask(&laptop, "get_post", json!({ "post": rye.post }))["post"].take();
+    post["draft"]["days"] = json!({ "until": "2027-03-01" });
+    ask(&laptop, "edit_draft", json!({ "post": rye.post, "read": post["version"], "draft": post["draft"] }));
+    // from 07:00 until a minute before midnight
+    laptop.clock.sleep_through((17 * 60 - 1) * MINUTE);
+    ada::until_status(&laptop, &rye.post, "your_turn");
+    let phone = Phone::scans(&laptop, "open_phone_page", json!({ "jobs": [rye.job] }));
+    assert!(phone.get("").text().contains("Mark as posted"));
+    laptop.clock.sleep_through(2 * MINUTE);
+    let page = phone.get("").text();
+    assert!(page.contains("days are over") && !page.contains("Copy text"), "{page}");
+    assert_eq!(phone.marks(&rye.job).status, 200);
+    ada::until_status(&laptop, &rye.post, "published");
+}
+
+#[test]
 fn a_wrong_secret_or_host_gets_nothing_and_the_right_ones_only_the_offered_posts() {
     let (laptop, account) = bakery();
     let rye = schedule(&laptop, &account, "Rye", &[1], HOUR_S);

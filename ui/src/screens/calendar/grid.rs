@@ -52,6 +52,7 @@ pub struct Marks {
     /// What is changed together.
     pub picked: Rc<BTreeSet<PostId>>,
     pub client: ClientMarks,
+    pub outside_days: Rc<Vec<PostId>>,
     pub posted: Rc<PostedEarly>,
 }
 
@@ -75,6 +76,16 @@ impl Marks {
         }
     }
 
+    /// That its days stop it, or else where it stands with the client.
+    pub fn badge(&self, post: PostId) -> Html {
+        if self.outside_days.contains(&post) { self.client.days_badge() } else { self.client.badge(post) }
+    }
+
+    /// As [`Self::badge`], for a small card.
+    pub fn icon(&self, post: PostId) -> Html {
+        if self.outside_days.contains(&post) { self.client.days_icon() } else { self.client.icon(post) }
+    }
+
     /// Those that are on one of these posts.
     pub fn among(&self, lines: &[PostLine]) -> Self {
         let posts = || lines.iter().map(|line| line.post);
@@ -85,6 +96,7 @@ impl Marks {
             stop: here(self.stop),
             picked: Rc::new(picked),
             client: self.client.clone(),
+            outside_days: self.outside_days.clone(),
             posted: self.posted.clone(),
         }
     }

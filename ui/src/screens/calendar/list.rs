@@ -150,7 +150,7 @@ pub fn List(props: &ListProps) -> Html {
                                     onpick={grid.acts.pick.reform(move |shift| (post, shift))}
                                     onfocusin={grid.acts.selects(Place { post, day: day_of })}
                                     within_day=true
-                                    excerpt={Some(html! { <><Excerpt post={line.post} version={line.version} />{ grid.marks.client.badge(post) }</> })}
+                                    excerpt={Some(html! { <><Excerpt post={line.post} version={line.version} />{ grid.marks.badge(post) }</> })}
                                     onopen={grid.acts.open.reform(move |()| post)}
                                 />
                             </ul>

@@ -41,6 +41,7 @@ mod week_day;
 use std::rc::Rc;
 
 use contract::calendar::{Calendar, CalendarDay, GetCalendar};
+use contract::many::ListPostsOutsideDays;
 use contract::personas::ListPersonas;
 use contract::phone_page::ListPostedEarly;
 use contract::posts::{Filter, PostLine};
@@ -123,6 +124,7 @@ pub fn CalendarScreen() -> Html {
     let writing = use_state_eq(|| None::<Form>);
     let date = use_state_eq(|| None::<Rc<Entry>>);
     let client = use_client_marks();
+    let outside_days = use_query(ListPostsOutsideDays {}).data.unwrap_or_default();
     let posted = use_query(ListPostedEarly {}).data.unwrap_or_default();
     let campaign = use_state_eq(|| None::<Editing>);
     let edit_campaign = campaign.setter().to_callback();
@@ -429,6 +431,7 @@ pub fn CalendarScreen() -> Html {
                 stop: selected.or(order.entry()).map(|place| place.post),
                 picked: picked.clone(),
                 client: client.clone(),
+                outside_days: outside_days.clone(),
                 posted: posted.clone(),
             };
             let (day, ideas) = (state.day(today), shown_ideas.clone());

@@ -227,7 +227,7 @@ fn DayCell(props: &DayCellProps) -> Html {
     let own = split.shown(&lines).iter().copied().enumerate().map(|(key, line)| {
         let (place, mark) = (Place { post: line.post, day: Some(day) }, props.marks.of(line.post));
         let owner = props.owners.of(line);
-        let row = html! { <Event {key} line={line.clone()} {place} {mark} acts={acts.clone()} {owner} client={props.marks.client.icon(line.post)} /> };
+        let row = html! { <Event {key} line={line.clone()} {place} {mark} acts={acts.clone()} {owner} client={props.marks.icon(line.post)} /> };
         (urgency(line.status), line.due_at, row)
     });
     let usual = urgency(PostStatus::Published);

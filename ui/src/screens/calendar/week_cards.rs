@@ -65,7 +65,7 @@ pub fn WeekCards(Props { grid, owners, over, hover, ahead }: &Props) -> Html {
         let own = split.shown(&content.lines).iter().map(|line| {
             let (place, mark) = (Place { post: line.post, day: Some(day) }, grid.marks.of(line.post));
             let (owner, summary) = (owners.of(line), Some(summaries.get(&line.post).cloned().unwrap_or_default()));
-            (line.due_at, html! { <Event key={line.post.to_string()} line={line.clone()} {place} {mark} acts={acts.clone()} {owner} {summary} client={grid.marks.client.badge(line.post)} /> })
+            (line.due_at, html! { <Event key={line.post.to_string()} line={line.clone()} {place} {mark} acts={acts.clone()} {owner} {summary} client={grid.marks.badge(line.post)} /> })
         });
         let external = content.external.iter().take(split.external).map(|post| {
             (Some(post.published_at), html! { <External key={post.id.to_string()} post={post.clone()} as_card=true /> })

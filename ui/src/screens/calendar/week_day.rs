@@ -196,7 +196,7 @@ fn show(props: &WeekDayProps, item: &Item<'_>, clock: &Clock) -> Html {
             place={Place { post: line.post, day: Some(props.day.day) }}
             mark={props.marks.of(line.post)}
             acts={props.acts.clone()}
-            client={props.marks.client.icon(line.post)}
+            client={props.marks.icon(line.post)}
             owner={props.owners.of(line)}
         />
     }

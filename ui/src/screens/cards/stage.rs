@@ -6,7 +6,7 @@ use contract::image_cards::{CardTemplates, PreviewCard};
 use contract::plan_warnings::CheckPostFacts;
 use domain::account::Account;
 use domain::id::PostId;
-use domain::image_cards::{CardSize, sizes_for_slide};
+use domain::image_cards::{CardSize, Slide, sizes_for_slide};
 use domain::post::Draft;
 use ui_state::screens::cards::design::{drawn, previewed};
 use ui_state::screens::looks::editor::{Edit, Editor};
@@ -44,7 +44,8 @@ pub fn Stage(Props { editor, templates, draft, post, accounts, onedit }: &Props)
     let size = chosen.filter(|size| sizes.contains(size)).or(sizes.first().copied()).unwrap_or_default();
     let slide = previewed(&design.slide(), &templates.built_in, |field| t.example(field));
     let (persona, style, position) = (design.persona, design.style, Some((design.current, count)));
-    let preview = use_query(settled.preview(PreviewCard { persona, slide, style, size, side: None, position }));
+    let points = design.slides.iter().filter_map(Slide::point).collect();
+    let preview = use_query(settled.preview(PreviewCard { persona, slide, style, size, side: None, position, points }));
     let text = drawn(&design.slide(), &templates.built_in).statements();
     let checked = persona.filter(|_| !text.is_empty());
     let facts = use_query_if(checked.map(|persona| CheckPostFacts { persona, text, post: *post, day: None })).data;

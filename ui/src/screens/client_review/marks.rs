@@ -82,6 +82,17 @@ impl ClientMarks {
         html! { <span class="st changes_requested" title={t.stopped()}><Glyph icon={Icon::Warning} />{ t.stop_sign() }</span> }
     }
 
+    /// The stop sign of a post that is outside its days.
+    pub fn days_badge(&self) -> Html {
+        let t = self.texts;
+        html! { <span class="st client-mark changes_requested" title={t.post_days.stopped()}><Glyph icon={Icon::Warning} />{ t.client_review.stop_sign() }</span> }
+    }
+
+    pub fn days_icon(&self) -> Html {
+        let text = self.texts.post_days.stopped();
+        html! { <span class="client-icon changes_requested" role="img" aria-label={text} title={text}><Glyph icon={Icon::Warning} /></span> }
+    }
+
     /// The client asked for changes, and the post is no longer the one that they saw.
     pub fn is_changed_since_rejection(&self, post: PostId) -> bool {
         self.posts.get(&post).is_some_and(|one| is_rejected(one) && one.summary.review.is_none())

@@ -4,14 +4,18 @@ use std::rc::Rc;
 
 use contract::posts::GetPost;
 use domain::days::Days;
+use domain::id::PostId;
+use domain::mutation::PostsChange;
 use domain::post::PostStatus;
 use yew::prelude::*;
 
 use super::desk::{Sheet, use_sheet};
 use super::edit::Edit;
+use super::save::Act;
 use crate::backend::use_query_if;
 use crate::components::{Button, DaysFields, Notice, NoticeTone};
 use crate::frame::context::use_frame;
+use crate::frame::moves::before_move;
 use crate::platform;
 
 fn days_of(sheet: &Sheet) -> Days {
@@ -21,6 +25,29 @@ fn days_of(sheet: &Sheet) -> Days {
 fn set_days(sheet: &Rc<Sheet>) -> Callback<Days> {
     let sheet = sheet.clone();
     Callback::from(move |days| drop(sheet.edit(Edit::Days(days))))
+}
+
+/// Why nobody should post this post manually.
+#[hook]
+pub fn use_manual_stop(post: Option<PostId>) -> Option<String> {
+    let (texts, clock, _) = use_frame();
+    let stored = use_query_if(post.map(|post| GetPost { post })).data;
+    stored.filter(|_| post.is_some()).and_then(|view| texts.post_days.manual_stop(&view.post, clock.now))
+}
+
+/// Like `act`, but asks first if the new time would make the words of the `scheduled` post wrong.
+pub fn asking_before_move(scheduled: Option<PostId>, act: &Callback<Act>, cancel: &Callback<()>) -> Callback<Act> {
+    let act = act.clone();
+    let cancel = cancel.clone();
+    Callback::from(move |wanted: Act| {
+        let (Some(post), Act::Schedule(when) | Act::Repeat { when, .. }) = (scheduled, &wanted) else {
+            return act.emit(wanted);
+        };
+        let change = PostsChange::MoveTo { when: when.clone() };
+        let act = act.clone();
+        let cancel = cancel.clone();
+        before_move(vec![post], change, move |is_wanted| if is_wanted { act.emit(wanted) } else { cancel.emit(()) });
+    })
 }
 
 #[derive(Properties, PartialEq)]

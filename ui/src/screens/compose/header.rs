@@ -16,6 +16,7 @@ use yew::prelude::*;
 
 use super::audience::AudienceTime;
 use super::choice::{Choice, Reading};
+use super::days::{asking_before_move, use_manual_stop};
 use super::desk::{Sheet, Wish, use_sheet, wish, wish_for};
 use super::edit::Edit;
 use super::history::History;
@@ -180,7 +181,8 @@ pub fn Header(props: &Props) -> Html {
         })
     };
     let schedule_now = {
-        let (choice, open, ask, pick) = (choice.clone(), open.clone(), ask.clone(), pick.clone());
+        let (choice, open, pick) = (choice.clone(), open.clone(), pick.clone());
+        let ask = asking_before_move(props.sheet.post().filter(|_| schedule.is_some()), &ask, &forget);
         let rhythm = (*rhythm).clone();
         let clock = clock.clone();
         Callback::from(move |()| match choice.as_ref() {
@@ -367,12 +369,14 @@ pub fn Header(props: &Props) -> Html {
         </>
     };
     let time_label = (*choice).as_ref().map_or_else(|| t.pick_time().to_owned(), |choice| label(choice, &clock, texts));
+    let is_your_turn = props.status == PostStatus::YourTurn;
+    let days_stop = use_manual_stop(props.sheet.post().filter(|_| is_your_turn));
     let (word, icon) = match step {
         Primary::PickTime | Primary::Schedule => (t.schedule(), None),
         Primary::Move => (t.move_to(), None),
         Primary::SignOff => (t.sign_off(), None),
         Primary::Waits => (t.change_time(), None),
-        Primary::Decide if props.status == PostStatus::YourTurn => (texts.today.post_by_hand(), None),
+        Primary::Decide if is_your_turn && days_stop.is_none() => (texts.today.post_by_hand(), None),
         Primary::Decide => (t.decide(), None),
         Primary::Again => (t.write_again(), Some(Icon::Copy)),
     };

@@ -205,7 +205,8 @@ fn Delivery(props: &DeliveryProps) -> Html {
     };
     let profile = props.account.as_ref().map(|account| account.profile.url.clone());
     let needs_person = matches!(job.state, JobState::Unsure | JobState::Missed | JobState::Refused | JobState::Handed);
-    let is_your_turn = job.state == JobState::Handed && !is_stopped;
+    let days_stop = super::days::use_manual_stop((job.state == JobState::Handed).then_some(job.post));
+    let is_your_turn = job.state == JobState::Handed && !is_stopped && days_stop.is_none();
     // they may have posted it before it was taken back from them
     let may_be_there = job.state != JobState::Unsure && job.may_be_there(by_hand, clock.now);
     let unconfirmed = job.finished_at.and(job.unconfirmed()).map(|_| match job.parts.len() {
@@ -246,6 +247,7 @@ fn Delivery(props: &DeliveryProps) -> Html {
             }
             if let Some(at) = job.taken_down_at { <p class="sm">{ t.trash.taken_down_at(&clock.moment(at)) }</p> }
             if let Some(network) = network.filter(|_| is_your_turn) { <p class="sm">{ c.by_hand_now(network.name()) }</p> }
+            if let Some(why) = days_stop { <p class="sm">{ why }</p> }
             <SimilarPosts job={job.clone()} />
             <RefusedComment job={job.clone()} />
             <div class="row wrap">

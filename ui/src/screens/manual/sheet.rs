@@ -40,7 +40,7 @@ pub struct Props {
 /// Closes once the delivery no longer waits, for example because it was marked as posted on the phone.
 #[component]
 pub fn ManualSheet(props: &Props) -> Html {
-    let (texts, _, toaster) = use_frame();
+    let (texts, clock, toaster) = use_frame();
     let post = use_fresh_query_if(Some(GetPost { post: props.post }));
     let accounts = use_query_for(None, ListAccounts {});
     let job = post.data.as_ref().and_then(|view| view.jobs.iter().find(|job| job.id == props.job));
@@ -62,6 +62,9 @@ pub fn ManualSheet(props: &Props) -> Html {
         }
     });
     if let (Some(view), Some(job), Some(account), Some(content)) = (&post.data, job, account, content) {
+        if let Some(why) = texts.post_days.manual_stop(&view.post, clock.now) {
+            return html! { <OutsideDays job={job.clone()} {why} onclose={props.onclose.clone()} /> };
+        }
         let mut content = Cow::into_owned(content);
         let title = take_title(&mut content, account);
         let is_shown = |id: MediaId| content.parts.iter().flat_map(|part| &part.images).any(|image| image.media == id);
@@ -78,6 +81,35 @@ pub fn ManualSheet(props: &Props) -> Html {
         if let Some(error) = post.error.as_ref().or(accounts.error.as_ref()) {
             <Dialog open=true title={texts.today.post_by_hand()} onclose={props.onclose.clone()}>{ failure_notice(error, texts) }</Dialog>
         }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct OutsideDaysProps {
+    job: Job,
+    why: String,
+    onclose: Callback<()>,
+}
+
+/// Offers nothing to post, but the user may have posted it while it was true.
+#[component]
+fn OutsideDays(props: &OutsideDaysProps) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let job = props.job.id;
+    let decide = |decision: Decision, said: &'static str| {
+        let toaster = toaster.clone();
+        props.onclose.reform(move |_: MouseEvent| decide_job(&toaster, texts, job, decision.clone(), said))
+    };
+    let done = decide(Decision::ItIsThere { url: String::new() }, texts.today.said_there());
+    let skip = decide(Decision::Skip, texts.compose.skipped());
+    let footer = html! {
+        if props.job.state == JobState::Handed {
+            <Button id="manual-skip" onclick={skip}>{ texts.manual.skip() }</Button>
+            <Button id="manual-done" icon={Icon::Check} onclick={done}>{ texts.manual.done() }</Button>
+        }
+    };
+    html! {
+        <Dialog open=true title={texts.post_days.stopped()} onclose={props.onclose.clone()} {footer}><p>{ props.why.clone() }</p></Dialog>
     }
 }
 

@@ -91,8 +91,9 @@ pub fn Troubles(props: &TroublesProps) -> Html {
             .map(|one| one.sentence.clone())
             .next();
         let stays = missed.left.iter().find(|one| one.jobs.contains(&job)).map(|one| one.why);
+        let is_outside_days = overdue.deliveries.iter().any(|one| one.job.id == job && one.cause == Cause::OutsideDays);
         cards.push(html! {
-            <TroubleCard key={job.to_string()} trouble={(*trouble).clone()} log={open_log.clone()} current={current == Some(job) && !props.are_outdated} is_outdated={props.are_outdated} {stays} {late} {continues} on_phone={phone.sent.contains(&job)} {onfocusin} />
+            <TroubleCard key={job.to_string()} trouble={(*trouble).clone()} log={open_log.clone()} current={current == Some(job) && !props.are_outdated} is_outdated={props.are_outdated} {is_outside_days} {stays} {late} {continues} on_phone={phone.sent.contains(&job)} {onfocusin} />
         });
     }
     for one in blocked() {
@@ -155,6 +156,7 @@ struct TroubleCardProps {
     continues: bool,
     on_phone: bool,
     is_outdated: bool,
+    is_outside_days: bool,
     /// Why it doesn't move with the other missed posts.
     stays: Option<NotMovedBecause>,
     /// Why another delivery of the post is late.
@@ -277,7 +279,9 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
         JobState::Handed if props.is_outdated || is_removed => {
             (vec![skip, open(Look::Go, t.today.edit())], vec![mark_posted(t.today.it_is_there())])
         }
-        JobState::Handed if is_stopped => (vec![skip, mark_posted(t.today.it_is_there())], vec![]),
+        JobState::Handed if is_stopped || props.is_outside_days => {
+            (vec![skip, mark_posted(t.today.it_is_there())], vec![])
+        }
         JobState::Handed => {
             let post = html! { <Button look={Look::Go} onclick={ask(Asking::PostManually)}>{ t.today.post_by_hand() }</Button> };
             (vec![mark_posted(t.today.it_is_there()), post], vec![skip])
@@ -315,7 +319,7 @@ fn TroubleCard(props: &TroubleCardProps) -> Html {
     html! {
         <Task title={format!("{} ({})", line.title, network.name())} {heading} {urgency} posts={vec![line.post]} icon={if urgency == Urgency::Due { Icon::Bell } else { Icon::Warning }}
             class={classes!("trouble", state, props.continues.then_some("continues"))} {actions} {details} onfocusin={props.onfocusin.clone()}>
-            if !props.is_outdated { <p class="attn-said">{ sentence.clone() }</p> }
+            if !props.is_outdated || (props.is_outside_days && job.state == JobState::Handed) { <p class="attn-said">{ sentence.clone() }</p> }
             if let Some(why) = props.stays.and_then(|why| why_it_stays(t, why)) { <p class="attn-said">{ why }</p> }
             if !props.continues { { Rest::ClientStop(line.post).later() }if is_stopped { { Rest::ClientWait(line.post).later() } } }
             if props.on_phone { <p class="attn-said">{ t.alarms.phone_did_you_post() }</p> }

@@ -47,7 +47,8 @@ async fn undo(call: &Call, command: Undo) -> Result<(), ApiError> {
     }
     // the last batch of an import comes last, so an undo that is interrupted can be repeated
     let known = stacks.undo.iter().find(|known| known.change.undo == command.undo);
-    for batch in known.map(|known| known.earlier.clone()).unwrap_or_default() {
+    let renaming = stacks.redo.iter().find(|known| known.change.undo == command.undo && known.is_of_persona());
+    for batch in known.or(renaming).map(|known| known.earlier.clone()).unwrap_or_default() {
         undo_entry(call, batch).await?;
     }
     let stack = if known.is_some() { &stacks.undo } else { &stacks.redo };
@@ -152,8 +153,14 @@ async fn shown(call: &Call, changes: Vec<Known>, subjects: &mut BTreeMap<Key, St
 struct Known {
     change: Change,
     about: Option<Key>,
-    /// The log entries of an import's earlier batches.
+    /// The log entries of an import's earlier batches, or of what was renamed with a persona.
     earlier: Vec<u64>,
+}
+
+impl Known {
+    fn is_of_persona(&self) -> bool {
+        self.change.kind == ChangeKind::EditPersona
+    }
 }
 
 /// What can be taken back and what can be done again, both the oldest first.
@@ -195,6 +202,15 @@ impl Stacks {
                 batch.earlier = before.earlier.into_iter().chain([undone]).collect();
             }
             self.undo.push(batch);
+            return;
+        }
+        // what is renamed with a persona is undone and redone with it
+        let mut of_personas = self.undo.iter_mut().chain(&mut self.redo).filter(|known| known.is_of_persona());
+        if entry.name != "edit_persona"
+            && let Some(renaming) = of_personas.find(|one| one.change.undo == undone || one.earlier.contains(&undone))
+        {
+            renaming.earlier.retain(|seq| *seq != undone);
+            renaming.earlier.extend(can_be_undone.then_some(entry.seq));
             return;
         }
         let take = |from: &mut Vec<Known>| {

@@ -5,9 +5,9 @@ use assistant::week::Week;
 use assistant::week::looks::Remarks;
 use contract::ApiError;
 use contract::looks::{AnswerSuggestedName, GetReplacedName, GetSuggestedName};
-use contract::personas::SavePersona;
 use contract::program::Saved;
 use contract::week_brief::WeekImported;
+use domain::document::Write;
 use domain::document::audience::Audience;
 use domain::document::fact::Fact;
 use domain::document::name_suggestion::NameSuggestion;
@@ -18,7 +18,7 @@ use domain::queue::QueueText;
 use domain::team::Right;
 use domain::{Mutation, Reject};
 use engine_core::dispatch::{Call, handler};
-use engine_core::engine::Engine;
+use engine_core::engine::{Engine, History, Note};
 use engine_core::errors::storage;
 use website::looks::without_legal_form;
 
@@ -39,14 +39,15 @@ async fn save(engine: &Engine, changed: &NameSuggestion, base: &NameSuggestion) 
     Ok(engine.save_document(changed.persona.map(NameSuggestion::id_of), changed, Some(base)).await?.1)
 }
 
-/// Renames the persona, and what its setup named after it. Returns the steps that undo it, oldest first.
+/// Renames the persona, and what its setup named after it. Returns the step that undoes all of it.
 #[boxed::boxed]
-async fn rename(engine: &Engine, persona: PersonaId, base: &PersonaText, new: &str) -> Result<Vec<u64>, ApiError> {
+async fn rename(engine: &Engine, persona: PersonaId, base: &PersonaText, new: &str) -> Result<Option<u64>, ApiError> {
     let old = base.name.as_str();
     let t = engine.texts().website;
     let text = PersonaText { name: new.to_owned(), ..base.clone() };
     let renamed = engine.mutate(Mutation::EditPersona { persona, text, base: Some(base.clone()) }).await?;
-    let mut undo = Vec::from_iter(renamed.undo());
+    let undo = renamed.undo();
+    let follows = || Note { history: undo.map_or(History::New, History::Follows), ..Note::default() };
 
     if let Some(stored) = engine.document::<Fact>(Website::description_id(persona)).await? {
         let mut fact = stored.text.clone();
@@ -59,7 +60,8 @@ async fn rename(engine: &Engine, persona: PersonaId, base: &PersonaText, new: &s
             fact.text = format!("{new}{rest}");
         }
         if fact != stored.text {
-            undo.extend(engine.save_document(Some(stored.id), &fact, Some(&stored.text)).await?.1);
+            let write = Write::edit(stored.id, &fact, Some(&stored.text));
+            engine.mutate_noting(Mutation::WriteDocument(write), follows()).await?;
         }
     }
     for stored in engine.documents::<Audience>().await? {
@@ -73,14 +75,15 @@ async fn rename(engine: &Engine, persona: PersonaId, base: &PersonaText, new: &s
             audience.description = t.local_audience(new, &audience.region);
         }
         if audience.personas == [persona] && audience != stored.text {
-            undo.extend(engine.save_document(Some(stored.id), &audience, Some(&stored.text)).await?.1);
+            let write = Write::edit(stored.id, &audience, Some(&stored.text));
+            engine.mutate_noting(Mutation::WriteDocument(write), follows()).await?;
         }
     }
     let mut queues = engine.store.queues().await.map_err(storage)?;
     queues.retain(|queue| !queue.deleted && queue.text.persona == Some(persona) && queue.text.name == old);
     for queue in queues {
         let text = QueueText { name: new.to_owned(), ..queue.text.clone() };
-        undo.extend(engine.mutate(Mutation::EditQueue { queue: queue.id, text, base: Some(queue.text) }).await?.undo());
+        engine.mutate_noting(Mutation::EditQueue { queue: queue.id, text, base: Some(queue.text) }, follows()).await?;
     }
     Ok(undo)
 }
@@ -108,7 +111,7 @@ pub(super) async fn settle(
     let is_guessed = base.is_guessed(&text.name) && base.dismissed.is_empty();
     if is_guessed && (engine.team.is_none() || engine.may(Right::Personas).await?) {
         let undo = rename(engine, persona, &text, name).await?;
-        result.undo.splice(0..0, undo.into_iter().rev());
+        result.undo.splice(0..0, undo);
         result.notes.push(engine.texts().week_plan.answer_renamed(name, &text.name));
     } else {
         result.suggested_name = Some(changed.name);
@@ -144,8 +147,7 @@ async fn answer_suggested_name(call: &Call, command: AnswerSuggestedName) -> Res
     // a repeated answer changes nothing
     let Some(name) = suggestion.unanswered(&text.name).map(str::to_owned) else { return Ok(Saved { undo: None }) };
     if command.accept {
-        let renamed = PersonaText { name, ..text.clone() };
-        return call.run(SavePersona { persona: Some(command.persona), text: renamed, base: Some(text) }).await;
+        return Ok(Saved { undo: rename(&call.engine, command.persona, &text, &name).await? });
     }
     let mut changed = suggestion.clone();
     changed.dismissed.push(name);

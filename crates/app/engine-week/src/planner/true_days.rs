@@ -2,15 +2,18 @@
 
 use assistant::week::Week;
 use contract::ApiError;
-use contract::many::{CheckMove, NamesDay};
+use contract::many::{CheckMove, ListPostsOutsideDays, NamesDay};
 use days::{Answer, Meaning, Mention, Period};
+use domain::clearance::Obstacle;
 use domain::days::Days;
+use domain::id::PostId;
 use domain::mutation::PostsChange;
 use domain::post::{Draft, Post, PostStatus};
 use domain::shown;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
+use engine_delivery::clearance::obstacles;
 use jiff::civil::Date;
 
 use super::commands::check_count;
@@ -124,4 +127,12 @@ async fn check_move(call: &Call, command: CheckMove) -> Result<Vec<NamesDay>, Ap
         }
     }
     Ok(found)
+}
+
+#[handler]
+async fn list_posts_outside_days(call: &Call, _: ListPostsOutsideDays) -> Result<Vec<PostId>, ApiError> {
+    let posts = call.engine.store.waiting_posts_with_days().await.map_err(storage)?;
+    let found = obstacles(&call.engine, &Vec::from_iter(&posts)).await?;
+    let is_outside = |post: &PostId| matches!(found.of_post(*post), Some(Obstacle::OutsideDays(_)));
+    Ok(posts.iter().map(|post| post.id).filter(is_outside).collect())
 }

@@ -17,6 +17,9 @@ pub(crate) const TABLE: &str = "post";
 /// As the index has it.
 pub(super) const MERGED: &str = "SELECT id FROM post INDEXED BY post_merged WHERE deleted = 0 AND merged = 1";
 
+const WITH_DAYS: &str = "SELECT id, data FROM post WHERE deleted = 0 AND status IN ('scheduled', 'your_turn') \
+                         AND json_extract(data, '$.draft.days') IS NOT NULL";
+
 /// Posts that have the same labels count together.
 const LABELLED: &str = "SELECT labels, count(*) FROM post INDEXED BY post_labelled WHERE labels IS NOT NULL AND deleted = 0 GROUP BY labels";
 
@@ -169,6 +172,21 @@ impl Store {
                 parsed(TABLE, &id, &id)
             })
             .collect()
+    }
+
+    /// The posts that are true only on certain days, and wait for their time or for a person to post them.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    #[boxed::boxed]
+    pub async fn waiting_posts_with_days(&self) -> Result<Vec<Post>, StoreError> {
+        let rows = self.readers.query_all_raw(Statement::from_string(DbBackend::Sqlite, WITH_DAYS)).await?;
+        let read = |row: &QueryResult| {
+            let id: String = row.try_get_by_index(0)?;
+            let data: String = row.try_get_by_index(1)?;
+            from_json(TABLE, &id, &data)
+        };
+        rows.iter().map(read).collect()
     }
 
     /// Every label that one of these posts has, or any if none is named, and how many have it; deleted posts are left out.

@@ -37,7 +37,9 @@ pub struct Words<'a> {
 impl<'a> Words<'a> {
     pub fn new(card: &Card<'_>, mut content: Content<'a>, setter: &mut Typesetter, style: Headlines) -> Self {
         let slide = card.slide.filter(|_| card.template.id == "carousel_middle");
-        let step = slide.map(|slide| content.take_number(slide.count).unwrap_or(slide.number.max(2) - 1));
+        // the first slide is the cover, whatever its template
+        let counted = slide.filter(|slide| slide.number > 1 && !slide.has_own_numbers).map(|slide| slide.number - 1);
+        let step = slide.and_then(|slide| content.take_number(slide.count)).or(counted);
         let leading = leading(&content);
         let headline =
             leading.map(|(id, paragraphs)| Headline::new(setter, id, paragraphs, &card.design.stress, style));

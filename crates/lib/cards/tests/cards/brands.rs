@@ -74,11 +74,28 @@ fn a_turkish_label_keeps_its_dots() {
 #[test]
 fn a_slide_shows_its_number_apart_from_its_headline() {
     let mut draft = Draft::complete(Look::Editorial, "carousel_middle").with("headline", "3. Weigh");
-    draft.slide = Some(Slide { number: 2, count: 4 });
+    draft.slide = Some(Slide::among(2, 4, &[]));
     let card = draft.render();
     assert!(card.texts.iter().any(|text| text.lines == ["03"]));
     assert_eq!(lines(&card, "headline"), ["Weigh"]);
     assert_eq!(draft.words()[0], "3. Weigh");
+}
+
+#[test]
+fn two_slides_do_not_get_the_same_number() {
+    let numbers = |first: u32, points: [&str; 3]| {
+        let points = points.map(str::to_owned);
+        let shown = (first..).zip(&points).map(|(number, point)| {
+            let mut draft = Draft::complete(Look::Editorial, "carousel_middle").with("headline", point);
+            draft.slide = Some(Slide::among(number, first + 2, &points));
+            let card = draft.render();
+            ["01", "02", "03"].into_iter().find(|step| card.texts.iter().any(|text| text.lines == [*step]))
+        });
+        Vec::from_iter(shown)
+    };
+    assert_eq!(numbers(2, ["Weigh", "Mix", "Bake"]), [Some("01"), Some("02"), Some("03")]);
+    assert_eq!(numbers(1, ["Weigh", "Mix", "Bake"]), [None, Some("01"), Some("02")]);
+    assert_eq!(numbers(2, ["Before you start", "1. Weigh", "2. Mix"]), [None, Some("01"), Some("02")]);
 }
 
 #[test]

@@ -138,7 +138,7 @@ fn any_text_stays_on_the_card() {
         draft.brand.name = text();
         draft.size = Size { width: random.u32(100..=300), height: random.u32(100..=300) };
         draft.photo = photo(|_, _| [200; 3]).filter(|_| random.bool());
-        draft.slide = Some(Slide { number: random.u32(..4), count: [0, 3, u32::MAX][random.usize(..3)] });
+        draft.slide = Some(Slide::among(random.u32(..4), [0, 3, u32::MAX][random.usize(..3)], &[]));
         draft.design.variation = random.u16(..);
         let card = draft.render();
         assert_tidy(&card, &format!("seed {seed}, {:?} {}", draft.look, draft.template));

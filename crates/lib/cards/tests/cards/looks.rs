@@ -114,7 +114,7 @@ fn filled(random: &mut fastrand::Rng, look: Look, [headline, sentence, few]: [&s
     let count = random.usize(..3);
     let mut color = || if random.bool() { hard[random.usize(..hard.len())] } else { [(); 3].map(|()| random.u8(..)) };
     draft.brand.colors = (0..count).map(|_| color()).collect();
-    draft.slide = template.id.starts_with("carousel").then(|| Slide { number: random.u32(1..=4), count: 4 });
+    draft.slide = template.id.starts_with("carousel").then(|| Slide::among(random.u32(1..=4), 4, &[]));
     draft.design.variation = random.u16(..);
     draft.design.icon = if random.bool() { "bread, grains, oven".to_owned() } else { String::new() };
     draft.size = small(Size::ALL[random.usize(..Size::ALL.len())]);

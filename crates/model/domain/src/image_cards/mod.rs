@@ -131,6 +131,11 @@ impl Slide {
         !is_point && !self.fields.contains_key(field)
     }
 
+    /// The headline of a carousel's point.
+    pub fn point(&self) -> Option<String> {
+        self.fields.get("headline").filter(|_| self.template == "carousel_middle").cloned()
+    }
+
     /// The headline, or else the first other text.
     pub fn title(&self) -> &str {
         let mut texts = self.fields.get("headline").into_iter().chain(self.fields.values());

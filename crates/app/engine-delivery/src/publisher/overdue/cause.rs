@@ -201,6 +201,10 @@ impl Situation {
             None => {}
         }
         let sentence = match (one.cause, &job.reason, self.refusal(engine, account.id)) {
+            (Cause::OutsideDays, ..) if job.state == JobState::Handed => {
+                let is_over = one.post.is_expired_at(engine.now());
+                if is_over { t.publisher.days_over() } else { t.publisher.reason_outside_days() }.to_owned()
+            }
             (Cause::AccountRefused, _, Some(refusal)) if !job.begun() => refusal,
             (Cause::Paused | Cause::Clock, ..) if job.state == JobState::Missed => t
                 .publisher

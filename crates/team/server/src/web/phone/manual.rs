@@ -30,7 +30,8 @@ pub(super) fn panel(visit: &Visit, post: &Post, job: &Job, known: &[Record]) -> 
             _ => None,
         })
     };
-    let (t, network, field) = (current(), account.network.name(), format!("url-{}", account.id));
+    let t = current();
+    let network = account.network.name();
     let first = content.parts.first().map_or("", |part| part.text.as_str());
     html! {
         section.panel.manual {
@@ -47,12 +48,34 @@ pub(super) fn panel(visit: &Visit, post: &Post, job: &Job, known: &[Record]) -> 
                 }
             }
             p { a.button href=(account.network.composer(first)) target="_blank" rel="noreferrer" { (t.phone.open_network(network)) } }
-            form method="post" action=(visit.url(&format!("/posts/{}", post.id))) {
-                input type="hidden" name="account" value=(account.id);
-                label for=(field) { (t.phone.post_link()) }
-                input id=(field) name="url" type="url" maxlength=(Job::ADDRESS_MAX);
-                button name="action" value="mark_posted" { (t.phone.mark_posted()) }
+            (posted_form(visit, job))
+        }
+    }
+}
+
+/// For a delivery that was handed over before the post's last day ended, and so may be out.
+pub(super) fn expired(visit: &Visit, post: &Post, job: &Job, known: &[Record]) -> Html {
+    let is_expired = job.state == JobState::Handed && post.is_expired_at(visit.app.clock.now());
+    html! {
+        @if let Some(account) = account(known, job.account).filter(|_| is_expired) {
+            section.panel.manual {
+                h2 { (current().phone.days_over()) }
+                p.hint { (account.network.name()) " · " bdi { (account.full_handle()) } }
+                (posted_form(visit, job))
             }
+        }
+    }
+}
+
+fn posted_form(visit: &Visit, job: &Job) -> Html {
+    let t = current();
+    let field = format!("url-{}", job.account);
+    html! {
+        form method="post" action=(visit.url(&format!("/posts/{}", job.post))) {
+            input type="hidden" name="account" value=(job.account);
+            label for=(field) { (t.phone.post_link()) }
+            input id=(field) name="url" type="url" maxlength=(Job::ADDRESS_MAX);
+            button name="action" value="mark_posted" { (t.phone.mark_posted()) }
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use axum::response::{IntoResponse, Response};
 use domain::approval::{Review, Verdict};
+use domain::clearance::Obstacle;
 use domain::comment::Comment;
 use domain::id::PersonId;
 use domain::job::Job;
@@ -68,7 +69,9 @@ pub(super) async fn show(visit: &Visit, post: &Post, notice: &Html, note: &str) 
             p { a href=(visit.url(&format!("/inbox/{}", to.conversation))) { (t.phone.open_conversation()) } }
         }
         @for job in &jobs {
-            @if may_change && obstacles.of(post.id, job.account).is_none() { (manual::panel(visit, post, job, &known)) }
+            @let obstacle = obstacles.of(post.id, job.account);
+            @if may_change && obstacle.is_none() { (manual::panel(visit, post, job, &known)) }
+            @if may_change && matches!(obstacle, Some(Obstacle::OutsideDays(_))) { (manual::expired(visit, post, job, &known)) }
         }
         (background(post, me))
         (preview)

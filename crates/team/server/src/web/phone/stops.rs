@@ -25,6 +25,7 @@ pub(super) fn badge(post: &Post, obstacles: &Obstacles) -> Html {
     match obstacles.of_post(post.id) {
         Some(Obstacle::ClientRejected { .. }) => html! { span.badge.bad { (t.client_rejected()) } },
         Some(Obstacle::ClientAwaited { .. }) => html! { span.badge.waiting { (t.client_awaited()) } },
+        Some(Obstacle::OutsideDays(_)) => html! { span.badge.bad { (t.stopped()) } },
         _ => frame::badge(post.status),
     }
 }

@@ -238,3 +238,26 @@ both!(a_cached_answer_outlasts_other_posts_but_not_a_rejection, |store| {
     reject(stage, org, &copy).await;
     assert!(!basis.is_current(ledger, id).await.unwrap());
 });
+
+both!(a_post_whose_days_are_over_is_not_offered_but_can_be_marked_as_posted, |store| {
+    let Some(bakery) = Bakery::new(store).await else { return };
+    let Bakery { stage, ada, org, account, .. } = &bakery;
+    let mut phone = bakery.phone_of(ada).await;
+    let at = jiff::Timestamp::from_second(stage.app.clock.now().as_second() + 120).unwrap();
+    let content = json!({ "text": "Rye is half price", "platform_identity_ids": [account], "scheduled_at": at });
+    let post = ada.send("POST /content", content).await.id();
+    let mut stored = stored_post(stage, org, &post).await;
+    stored.draft.days.until = stored.schedule.as_ref().map(|time| time.local.date());
+    let edit = Mutation::EditDraft { post: stored.id, read: stored.version, draft: stored.draft, since: None };
+    apply(stage, org, &edit).await;
+    stage.clock.advance(Duration::from_secs(120));
+    let job = domain::id::JobId::of(post.parse().unwrap(), account.parse().unwrap());
+    apply(stage, org, &Mutation::HandOver { job }).await;
+    stage.clock.advance(Duration::from_hours(25));
+
+    let path = format!("/phone/{org}/posts/{post}");
+    let page = phone.get(&path).await;
+    assert!(page.says("days are over") && page.says("Mark as posted") && !page.says(POST_NOW), "{}", page.body);
+    phone.post(&path, &[("action", "mark_posted"), ("account", account)]).await;
+    assert_eq!(stored_post(stage, org, &post).await.status, domain::post::PostStatus::Published);
+});
