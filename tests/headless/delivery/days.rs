@@ -115,7 +115,7 @@ fn news_that_says_tomorrow_late_at_night_stays_on_that_day() {
     let news = json!({ "persona": persona, "text": "We open late tomorrow, because of a delivery." });
     let post = ask(&laptop, "save_news", news)["post"].take();
     let draft = drafts(&laptop).into_iter().find(|draft| draft["post"] == post).unwrap();
-    let day = &draft["when"]["local"].as_str().unwrap()[..10];
+    let day = draft["when"]["local"].as_str().unwrap().get(..10).unwrap();
     assert_eq!(stored(&laptop, &post)["draft"]["days"], json!({ "from": day, "until": day }));
     assert!(refusal(&laptop, "move_planned_draft", json!({ "post": post, "when": on(6) })).contains(day));
 }

@@ -13,7 +13,7 @@ const RECENT_DAYS: i64 = 120;
 const PAST_DAYS: i64 = 330;
 /// An announced date that is longer ago is next year's.
 pub const SURELY_PAST_DAYS: i64 = 45;
-/// A weekday and a day of the month must meet within so many days.
+/// Every day of the month comes within so many days.
 const REACH_DAYS: usize = 62;
 /// If the next day of a list or a range is further away, the two may be in the wrong order.
 const STEP_DAYS_MAX: i64 = 240;
@@ -211,11 +211,10 @@ impl Calendar {
     fn numbered(self, day: &Day, number: i8, after: Option<Date>) -> Option<Date> {
         let step = if self.direction == Direction::Past && after.is_none() { -1 } else { 1 };
         let start = after.unwrap_or(self.today);
-        let mut dates = start.series(step.days()).take(REACH_DAYS).filter(|date| date.day() == number);
-        let nearest = dates.clone().next()?;
+        let nearest = start.series(step.days()).take(REACH_DAYS).find(|date| date.day() == number)?;
         let fits = |date: &Date| Some(date.weekday()) == day.weekday;
         let recent = (1..7).map(|days| add(self.today, -days)).find(|date| date.day() == number && fits(date));
-        Some(recent.filter(|_| after.is_none() && !fits(&nearest)).or_else(|| dates.find(fits)).unwrap_or(nearest))
+        Some(recent.filter(|_| after.is_none() && !fits(&nearest)).unwrap_or(nearest))
     }
 
     /// A weekday or a weekend without a date.

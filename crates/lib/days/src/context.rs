@@ -286,7 +286,9 @@ impl Reader {
         }
         found.placed.is_doubtful |= is_past_tense || is_open_to_doubt(sentence, &found.group, is_closure);
         if found.group.lead.is_none() && found.is_single() && sentence.has(clause.clone(), &[Change]) {
+            // "prices go up on 1 April" is a start, and a party that "steigt" on that day isn't
             found.group.lead = Some(From);
+            found.placed.is_doubtful = true;
         }
         let is_led =
             sentence.is(before(start), &LEADS) || sentence.is(before(start), &[Article]) || found.group.lead.is_some();

@@ -5,7 +5,7 @@ use assistant::week::last_look::{Finished, LastLook};
 use contract::ApiError;
 use contract::models::ModelFault;
 use contract::plan_warnings::{
-    GetLastLook, GetSecondReading, ImportSecondReading, LastLookRequest, SecondReadingImported,
+    GetLastLook, GetSecondReading, ImportSecondReading, LastLookRequest, PlanWarning, SecondReadingImported, Why,
 };
 use domain::document::draft_checks::Finding;
 use domain::id::{MediaId, PersonaId, PostId};
@@ -18,6 +18,7 @@ use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
 use engine_core::errors::bad_field;
 
+use super::doubts::Doubts;
 use super::findings::Findings;
 use super::stored::{self, Entry};
 use super::{Planner, brief, persona_of, photos};
@@ -128,17 +129,18 @@ pub(super) async fn import(call: &Call, persona: PersonaId, answer: String) -> R
         imported.read.push(post);
         imported.undo.splice(0..0, Findings::of(entry).add(engine, found.clone()).await?);
         let faults = Vec::from_iter(found.iter().filter(|finding| !matches!(finding, Finding::Read | Finding::Seen)));
-        let mut are_fixed = entry.is_untouched();
-        for fault in faults.iter().filter(|_| entry.is_untouched()) {
-            match fix(call, post, fault).await {
-                Ok(undo) if !undo.is_empty() => drop(imported.undo.splice(0..0, undo)),
-                // it stays a warning
-                Ok(_) | Err(_) => are_fixed = false,
-            }
+        if faults.is_empty() {
+            continue;
         }
-        if !faults.is_empty() {
-            if are_fixed { &mut imported.fixed } else { &mut imported.doubtful }.push(post);
+        for fault in faults.into_iter().filter(|_| entry.is_untouched()) {
+            // what can't be fixed stays a warning
+            imported.undo.splice(0..0, fix(call, post, fault).await.unwrap_or_default());
         }
+        let now = stored::open(engine, post).await?;
+        let files = engine.file_texts(&now.post.draft.images()).await?;
+        let is_its_own = |warning: &PlanWarning| matches!(warning.why, Why::Meaning { .. } | Why::Picture { .. });
+        let is_doubtful = Doubts::of(engine, &now, &files).await?.warnings.iter().any(is_its_own);
+        if is_doubtful { &mut imported.doubtful } else { &mut imported.fixed }.push(post);
     }
     Ok(imported)
 }

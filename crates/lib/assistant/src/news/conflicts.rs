@@ -10,8 +10,6 @@ use meaning::Span;
 use super::spoken::{Spoken, overlap, period};
 use super::{Reading, stems};
 
-/// Usual opening hours mislead about a closed day that is fewer days ahead.
-const WEEK: usize = 7;
 /// Of a longer period, only so many days are looked at.
 const DAYS_MAX: usize = 366;
 
@@ -161,7 +159,7 @@ impl Reading {
             let gives_hours = about_hours.iter().any(|hours| hours.start == sentence.start);
             let is_closed = |day: Date| item.is_closed_on(day);
             let is_closed_then = |named: &&Mention| match named.meaning {
-                Meaning::Habit => gives_hours && spoken.day.series(1.day()).take(WEEK).any(is_closed),
+                Meaning::Habit => gives_hours && is_closed(spoken.day),
                 Meaning::Days(period) if time.is_some() || gives_hours => days_of(period).into_iter().any(is_closed),
                 // something is left of "this week" unless all of it is closed
                 Meaning::Days(period) => {

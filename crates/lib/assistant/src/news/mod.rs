@@ -104,7 +104,8 @@ impl Reading {
         let Item { written, days, .. } = *self.item();
         let true_until = match days::read(&self.news.text, None, written).true_on() {
             days::Answer::These(period) => period.until,
-            days::Answer::None | days::Answer::Unclear(_) => None,
+            days::Answer::Unclear(_) => Some(written),
+            days::Answer::None => None,
         };
         let limits = [true_until, days.from, days.until].into_iter().flatten();
         limits.fold(written.saturating_add(1.day()), Date::min).max(written)

@@ -33,6 +33,6 @@ pub fn card(topic: &Topic, headline: &str) -> Slide {
     let sentence = split(text).first().map(|first| first.trim()).filter(describes).filter(fits);
     let lines = text.replacen(&format!("{headline} | "), "", 1).replace(" | ", " · ");
     let is_list = lines != text || (text.contains('\n') && !text.starts_with(headline));
-    let below = Some(lines.as_str()).filter(|_| is_list).filter(fits).or(sentence);
+    let below = is_list.then_some(lines.as_str()).filter(fits).or(sentence);
     slide("statement", &[("headline", Some(headline)), ("text", below)])
 }

@@ -12,7 +12,8 @@ use super::json::Reader;
 use super::support::Index;
 use super::{Photo, Source};
 use crate::links::References;
-use crate::words::{cut, shortened};
+use crate::prompt::fenced;
+use crate::words::{cut, shortened, visible};
 
 const TASK: &str = "Here are finished social media posts, as followers would see them. You are their last reader. Each has the \
 words of its source, its own numbered sentences, including those on its pictures, and the numbers of its pictures on the attached sheet.
@@ -20,7 +21,7 @@ words of its source, its own numbered sentences, including those on its pictures
 List only what would make the owner wince:
 - `untrue`: a customer who believed a sentence would be misled about what the source says. It says the opposite, drops or adds a \
 \"not\", an \"only\" or a condition, gives a price, number, day, time, quality or quotation to another item or person, or promises an \
-offer or a service that the source doesn't mention. Or its source is a website template's sample text.
+offer or a service that the material doesn't mention. Or its source is a website template's sample text.
 - `photo`: a photo doesn't show what the words say that it shows, or has nothing to do with them.
 - `crop`: the crop or the words cut or cover a face or the thing that the post is about.
 
@@ -42,6 +43,7 @@ const PICTURES_MAX: usize = 9;
 /// Characters.
 const SENTENCE_MAX: usize = 600;
 const SOURCE_MAX: usize = 4_000;
+const MATERIAL_MAX: usize = 20_000;
 const REASON_MAX: usize = 300;
 const DESCRIPTION_MAX: usize = 100;
 const ID_LENGTH: usize = 6;
@@ -114,6 +116,21 @@ impl LastLook {
         self.sources.iter().filter(|source| source.is_news)
     }
 
+    /// The other sources, each cut to an equal share of what the shorter ones leave. A post may be right by a line that it
+    /// doesn't quote.
+    fn material(&self) -> String {
+        let mut texts = Vec::from_iter(self.sources.iter().filter(|one| !one.is_news).map(|one| &one.topic.source));
+        texts.sort_by_key(|source| source.text.len());
+        let mut material = String::new();
+        let mut room = MATERIAL_MAX;
+        for (at, source) in texts.iter().enumerate() {
+            let text = cut(&visible(&source.text), room / (texts.len() - at));
+            room = room.saturating_sub(text.chars().count());
+            let _ = writeln!(material, "{}", fenced(&shortened(&source.title, DESCRIPTION_MAX), &text));
+        }
+        material
+    }
+
     /// The whole prompt.
     pub fn request(&self) -> String {
         let index = Index::new(&self.sources);
@@ -152,7 +169,10 @@ impl LastLook {
         for photo in spare {
             let _ = writeln!(text, "> {}: {}", photo.number, shortened(&photo.alt, DESCRIPTION_MAX));
         }
-        format!("{text}\n{ANSWER}")
+        format!(
+            "{text}\n## The rest of the material\nA sentence that this bears out is right.\n{}\n{ANSWER}",
+            self.material()
+        )
     }
 
     /// For each draft, what the answer finds, which ends with how much it saw. `None` for one that it doesn't cover. Of two

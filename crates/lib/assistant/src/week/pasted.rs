@@ -49,12 +49,14 @@ pub fn read_near(pasted: &str, today: Option<Date>) -> Result<(Plan, Option<Plan
         reader.skipped.clear();
         if here.starts_with('{') {
             let fields = reader.object(0, &["posts", "plan"]).unwrap_or_default();
-            if let Some(item) = Answered::of(&fields) {
+            if fields.contains_key("words") && fields.contains_key("kind") {
                 if plan.items.len() >= ITEMS_MAX {
                     return Err(Unreadable::TooLarge);
                 }
-                left_over.mark_read(here, reader.rest);
-                plan.items.push(item);
+                if let Some(item) = Answered::of(&fields) {
+                    left_over.mark_read(here, reader.rest);
+                    plan.items.push(item);
+                }
                 let next = marks::after_marks(reader.rest);
                 are_items_cut = !next.strip_prefix(',').unwrap_or(next).trim_start().starts_with(']');
                 continue;

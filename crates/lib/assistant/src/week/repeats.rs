@@ -77,10 +77,11 @@ impl Post {
 }
 
 impl Week {
-    /// The problem, if another post within three weeks of `day` has this `topic`. `others` are the plan's earlier posts.
+    /// The problem, if an earlier plan's post within three weeks of `day` has this `topic`. The posts of one answer aren't
+    /// compared: their writer saw them all, and a thin website has few lines to quote.
     ///
     /// A campaign has a post every week, an event may have a reminder, and a poll asks about what another post has told.
-    pub fn repeat(&self, post: &Post, topic: &Topic, day: Date, others: &[(Date, Topic)]) -> Option<Problem> {
+    pub fn repeat(&self, post: &Post, topic: &Topic, day: Date) -> Option<Problem> {
         let is_reminder = post.format == Some(Format::Reminder)
             && last_day(&topic.source.text, self.language().unwrap_or("en"), self.today).is_some();
         if is_reminder || !post.poll.is_empty() || topic.kind == TopicKind::Campaign {
@@ -91,7 +92,7 @@ impl Week {
             let is_near = then.until(day).is_ok_and(|span| span.get_days().abs() < REST_DAYS);
             is_near && (other.is_own() || !has_own_subject) && self.is_same_topic(topic, other)
         };
-        let (_, other) = self.posted.iter().chain(others).find(is_same)?;
+        let (_, other) = self.posted.iter().find(is_same)?;
         Some(Problem::TooSimilar { to: cut(&other.source.title, 50) })
     }
 

@@ -48,10 +48,13 @@ fn an_items_words_are_its_notes_own_and_the_rest_is_left_over() {
     ]);
     let found = read(text, &answered).unwrap();
     assert_eq!(
-        Vec::from_iter(found.items.iter().map(|(place, _)| &text[place.clone()])),
+        Vec::from_iter(found.items.iter().map(|(place, _)| text.get(place.clone()).unwrap())),
         ["Rye  is\n£5.50", "no emoji"]
     );
-    assert_eq!(Vec::from_iter(found.left_over.iter().map(|place| &text[place.clone()])), [". Ring the plumber"]);
+    assert_eq!(
+        Vec::from_iter(found.left_over.iter().map(|place| text.get(place.clone()).unwrap())),
+        [". Ring the plumber"]
+    );
 }
 
 #[test]

@@ -88,7 +88,7 @@ fn news_contradicts_a_post_by_the_day_on_which_it_goes_out() {
         (closure, "Warm buns are waiting today.", 7, Some("today")),
         (closure, "Warm buns are waiting today.", 6, None),
         (closure, "Warm buns are waiting tomorrow.", 6, Some("tomorrow")),
-        (closure, "We're open every day, 11am to 10pm.", 5, Some("every day")),
+        (closure, "We're open every day, 11am to 10pm.", 5, None),
         (closure, "We're open until 10pm.", 7, Some("10pm")),
         (closure, "We're open until 10pm.", 6, None),
         (closure, "Our bread is baked every day.", 5, None),
@@ -140,8 +140,6 @@ fn a_start_is_no_end_and_a_new_price_stays() {
         (RISE, "en", stays),
         ("Starting Monday, 1 April, a wash is $100.", "en", stays),
         ("A wash is $100 as of next month.", "en", stays),
-        ("A wash is $100 after March 31.", "en", stays),
-        ("A wash is $90 until March 31 and $100 from April 1.", "en", stays),
         ("New prices from April. A wash is $100.", "en", stays),
         ("From 1 April we open at 8am on Sundays.", "en", stays),
         ("Ab dem 1. April kostet die Wäsche 100 €.", "de", stays),
@@ -155,8 +153,7 @@ fn a_start_is_no_end_and_a_new_price_stays() {
         ("Vom 1. bis 14. April kostet die Wäsche 50 €.", "de", (Some(april(1)), april(14))),
         ("A wash is $50 until April 14.", "en", (None, april(14))),
         ("Washes from $50 on Friday.", "en", (None, march(8))),
-        ("Our course starts on 1 April and costs £120.", "en", (None, april(1))),
-        ("Am Samstag steigt unsere Party, Eintritt 5 €.", "de", (None, march(9))),
+        ("Our course starts on 1 April and costs £120.", "en", stays),
     ];
     assert_rows(rows.map(|(text, language, expected)| {
         let Days { from, until } = item(text, language).days;
@@ -243,8 +240,16 @@ fn a_later_price_is_backed_and_offered_only_for_its_days() {
 
 #[test]
 fn days_that_cant_be_told_are_a_question_and_close_nothing() {
-    let item = item("We're closed on Tuesday the 11th.", "en");
-    assert!(item.question.is_some() && item.closed.is_empty() && item.days.is_all(), "{item:?}");
+    for (text, language) in [
+        ("We're closed on Tuesday the 11th.", "en"),
+        ("A wash is $100 after March 31.", "en"),
+        ("A wash is $90 until March 31 and $100 from April 1.", "en"),
+        ("The wash goes up to $100 on April 1.", "en"),
+        ("Am Samstag steigt unsere Party, Eintritt 5 €.", "de"),
+    ] {
+        let item = item(text, language);
+        assert!(item.question.is_some() && item.closed.is_empty() && item.days.is_all(), "{text}: {item:?}");
+    }
 }
 
 #[test]

@@ -39,6 +39,15 @@ fn a_date_of_history_is_no_correction_for_a_coming_one() {
 }
 
 #[test]
+fn a_word_made_from_a_quoted_name_and_a_reply_that_starts_with_not_are_no_mistakes() {
+    let page = "Our Rovetta steel frames are made in Italy, by our Milan steel works.";
+    let found = |text: &str| problems("en", page, json!({ "format": "tip", "text": text }));
+    assert_eq!(found("Take one of our Italian steel frames home."), []);
+    assert_eq!(found("Steel must be heavy, right? Not with our Rovetta steel frames."), []);
+    assert_ne!(found("Our Rovetta steel frames are not made in Italy."), []);
+}
+
+#[test]
 fn the_price_of_one_item_is_no_correction_for_another() {
     let found = |text: &str| problems("en", "Bouquets are $65.", json!({ "format": "tip", "text": text }));
     assert!(matches!(found("There is a workshop, for $40.").as_slice(), [Problem::Invented { .. }]));
@@ -48,10 +57,11 @@ fn the_price_of_one_item_is_no_correction_for_another() {
 #[test]
 fn posts_about_their_photos_may_quote_the_same_line() {
     let line = "Un cantiere sul lago di Como";
-    let week = week("it", line);
+    let mut week = week("it", line);
+    week.posted.push((week.today, topic(line)));
     let is_repeat = |text: &str| {
         let post = post(&json!({ "text": text, "support": [line], "photo": 7 }));
-        week.repeat(&post, &topic(line), week.today, &[(week.today, topic(line))]).is_some()
+        week.repeat(&post, &topic(line), week.today).is_some()
     };
     assert_eq!(["Un mattino di brina a Como.", "Visita il cantiere sul lago."].map(is_repeat), [false, true]);
 }
@@ -139,8 +149,13 @@ fn only_a_post_on_the_same_quotations_is_a_repeat() {
     let nails = "We trim and file nails while you wait.";
     let all = format!("{nails}\nWe wash and dry coats of every length.\nWe clean ears and care for paw pads.");
     let week = week("en", &all);
+    let after = |earlier: Topic| {
+        let mut week = week.clone();
+        week.posted.push((week.today, earlier));
+        week
+    };
     let is_repeat = |fields: Value, ours: &str, theirs: &str| {
-        week.repeat(&post(&fields), &topic(ours), week.today, &[(week.today, topic(theirs))]).is_some()
+        after(topic(theirs)).repeat(&post(&fields), &topic(ours), week.today).is_some()
     };
     let plain = json!({ "text": "Nails!", "support": [nails] });
     assert!(is_repeat(plain.clone(), nails, nails));
@@ -148,9 +163,9 @@ fn only_a_post_on_the_same_quotations_is_a_repeat() {
     assert!(!is_repeat(json!({ "text": "Which?", "support": [nails], "poll": ["Trim", "File"] }), nails, nails));
 
     let titled = |title: &str| Topic { source: Text { title: title.into(), ..topic(&all).source }, ..Topic::default() };
-    let earlier = [(week.today, titled("Washing coats"))];
+    let week = after(titled("Washing coats"));
     let plain = post(&json!({ "text": "Come!", "support": [nails] }));
-    let is_repeat = |title| week.repeat(&plain, &titled(title), week.today, &earlier).is_some();
+    let is_repeat = |title| week.repeat(&plain, &titled(title), week.today).is_some();
     assert_eq!(["A clean coat", "Nails"].map(is_repeat), [true, false]);
 }
 

@@ -80,8 +80,7 @@ impl CheckedPlan {
         if checked.problems.iter().any(|problem| matches!(problem, Problem::TooSimilar { .. })) {
             return;
         }
-        let earlier: Vec<_> = self.placed.iter().map(|one| (one.place.slot.day(), one.checked.topic.clone())).collect();
-        checked.problems.extend(self.week.repeat(post, &checked.topic, place.slot.day(), &earlier));
+        checked.problems.extend(self.week.repeat(post, &checked.topic, place.slot.day()));
     }
 
     /// The slot and the problems of each post that has any.

@@ -135,7 +135,7 @@ fn a_passage_gets_only_the_photo_of_its_own_box() {
         page: PAGE.to_owned(),
         context: context.to_owned(),
     };
-    let all = ["", "Head guide\nClara", "Ash paddle\n£60", &STORAGE[2..]].map(photo);
+    let all = ["", "Head guide\nClara", "Ash paddle\n£60", STORAGE.get(2..).unwrap()].map(photo);
     let chosen = |text| photo_of(&topic(page(text)), &all);
     assert_eq!(chosen("# Paddles\nAsh paddle | £60"), Some(all[2].media));
     assert_eq!(chosen(STORAGE), Some(all[3].media));

@@ -247,8 +247,9 @@ both!(a_post_whose_days_are_over_is_not_offered_but_can_be_marked_as_posted, |st
     let content = json!({ "text": "Rye is half price", "platform_identity_ids": [account], "scheduled_at": at });
     let post = ada.send("POST /content", content).await.id();
     let mut stored = stored_post(stage, org, &post).await;
+    let seen = Some(stored.seen());
     stored.draft.days.until = stored.schedule.as_ref().map(|time| time.local.date());
-    let edit = Mutation::EditDraft { post: stored.id, read: stored.version, draft: stored.draft, since: None };
+    let edit = Mutation::RestoreVersion { post: stored.id, read: stored.version, seen, draft: stored.draft };
     apply(stage, org, &edit).await;
     stage.clock.advance(Duration::from_secs(120));
     let job = domain::id::JobId::of(post.parse().unwrap(), account.parse().unwrap());
