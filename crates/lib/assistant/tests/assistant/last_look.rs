@@ -20,7 +20,8 @@ fn look() -> LastLook {
         Finished::new("Rye is £6.20.", "Seeded rye | £5.20", vec![file(1), file(2)]),
     ];
     let spare = vec![Photo::new(file(3), "A loaf".to_owned())];
-    LastLook { business: "Corner Bakery".to_owned(), drafts, sources: week().sources, spare }
+    let instructions = vec!["Don't say why we were closed".to_owned()];
+    LastLook { business: "Corner Bakery".to_owned(), drafts, sources: week().sources, spare, instructions }
 }
 
 fn ids() -> Vec<String> {
@@ -41,6 +42,9 @@ fn the_request_has_each_sentence_once_beside_the_sources_whole_sentence_and_numb
     let request = look.request();
     assert!(request.contains("We don’t deliver.\nSentences:\n1. Hungry?\n2. We deliver.\n\n## Post"), "{request}");
     assert!(request.contains("Pictures: 21, 22\n"), "{request}");
+    assert!(request.contains("\n> Don't say why we were closed\n"), "{request}");
+    let (_, rest) = request.split_once("## The rest of the material").unwrap();
+    assert!(rest.contains("Seeded rye"), "{request}");
     assert_eq!(look.sheet(), [(21, file(1)), (22, file(2)), (look.spare[0].number, file(3))]);
     assert_eq!(look.read(&request), [None, None], "the request is no answer");
 }
