@@ -50,6 +50,14 @@ fn a_warning_names_the_words_in_question() {
 }
 
 #[test]
+fn a_changed_name_is_found_in_a_text_whose_language_is_misjudged() {
+    let original = Text::new("Ingrid Halvorsen joins us as pastry chef next week.", Some("en"));
+    let text = Text::new("Hooray, Ingrid Sorensen joins us as pastry chef next week!", Some("fr"));
+    let found = compare(&original, &[], &text, Keep::Everything);
+    assert!(found.iter().any(|one| one.certain && one.subject == meaning::Subject::Name), "{found:?}");
+}
+
+#[test]
 fn an_instruction_or_a_fact_supports_added_words() {
     let (original, text) = (
         Text::new("We sell bikes and a cake.", None),

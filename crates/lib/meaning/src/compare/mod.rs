@@ -120,5 +120,8 @@ pub fn mistakes(
     let pair = Pair { original: quotation, background, material, text, keep: Keep::Nothing };
     let mut all = pair.with_statements(quotation::unsupported(pair));
     all.retain(|difference| difference.certain);
+    if all.iter().all(|difference| difference.subject != Subject::Negation) {
+        all.extend(negations::added_word(quotation, text));
+    }
     all
 }

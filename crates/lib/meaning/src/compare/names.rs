@@ -13,7 +13,7 @@ use crate::{Span, Text};
 
 /// Of the capitalised words that either text lacks.
 const COMPARED_MAX: usize = 40;
-/// Letters of a polite pronoun.
+/// Letters of a polite pronoun. Italian and Dutch posts hardly ever capitalise one.
 const PRONOUN_MAX: usize = 7;
 
 fn is_candidate(text: &Text<'_>, at: usize) -> bool {
@@ -41,6 +41,13 @@ fn stands_out(text: &Text<'_>, at: usize) -> bool {
         && if text.lexicon.capitalises_nouns { is_introduced } else { is_prose }
 }
 
+/// Whether it is one of several capitalised words, as in the heading that names a product.
+fn is_in_run(text: &Text<'_>, at: usize) -> bool {
+    let is_pair =
+        |at: usize| text.gap(at) == Gap::Space && [at.wrapping_sub(1), at].into_iter().all(|at| is_candidate(text, at));
+    !text.lexicon.capitalises_nouns && (is_pair(at) || is_pair(at + 1))
+}
+
 /// Where a text has the word. "Daniela" isn't "Daniel", unless the language may decline names.
 fn places<'a>(text: &'a Text<'_>, word: &'a str) -> impl Iterator<Item = usize> + 'a {
     let extends = move |long: &str, short: &str| {
@@ -48,9 +55,16 @@ fn places<'a>(text: &'a Text<'_>, word: &'a str) -> impl Iterator<Item = usize> 
             matches!(rest, "" | "s") || (short.len() > 4 && matches!(text.language(), "en" | "de") && rest.len() <= 3)
         })
     };
+    // "Italian" is made from "Italy"
+    let derives = |long: &str, short: &str| {
+        let stem = short.get(..short.floor_char_boundary(short.len().saturating_sub(1))).unwrap_or_default();
+        stem.len() > 3 && long.strip_prefix(stem).is_some_and(|rest| rest.len() == 3)
+    };
     let is_same = move |token: &Token| match token.shape {
         Shape::Reference => word.len() > 3 && token.word.contains(word),
-        _ if token.capitalised && text.is_understood() => extends(word, &token.word) || extends(&token.word, word),
+        _ if token.capitalised && text.is_understood() => {
+            extends(word, &token.word) || extends(&token.word, word) || derives(word, &token.word)
+        }
         _ if text.is_understood() => is_form_of(word, &token.word) && text.lexicon.stem(word) == token.stem,
         _ => is_form_of(word, &token.word),
     };
@@ -67,6 +81,10 @@ enum Use {
     Ordinary,
     /// It always has its capital, but only where any word may: in a heading, or at the start of a sentence.
     Unclear,
+    /// It stands beside another capitalised word. If it `is_plain`, it is also written in lowercase.
+    Heading {
+        is_plain: bool,
+    },
     Name,
 }
 
@@ -74,11 +92,15 @@ fn use_of(pair: Pair<'_>, word: &str) -> Use {
     let uses = pair.everything().flat_map(|source| places(source, word).map(move |at| (source, at)));
     let uses = Vec::from_iter(uses.filter(|(source, at)| source.word(*at) == word).take(COMPARED_MAX));
     let any = |test: fn(&Text<'_>, usize) -> bool| uses.iter().any(|(source, at)| test(source, *at));
+    let is_plain = any(|source, at| source.is(at, |token| !token.capitalised));
+    let is_quoted_as_name = places(pair.original, word).any(|at| stands_out(pair.original, at));
     if any(|source, at| source.lexicon.capitalises_nouns && source.has(at.wrapping_sub(1), Class::Article)) {
         Use::Ordinary
-    } else if any(stands_out) {
+    } else if any(stands_out) && (is_quoted_as_name || !is_plain) {
         Use::Name
-    } else if any(|source, at| source.is(at, |token| !token.capitalised)) {
+    } else if any(is_in_run) {
+        Use::Heading { is_plain }
+    } else if is_plain {
         Use::Ordinary
     } else {
         Use::Unclear
@@ -102,8 +124,6 @@ struct Likeness {
     shares_name: bool,
     /// Their sentences share a keyword.
     retells: bool,
-    /// The whole text shares one with the old sentence.
-    is_on_topic: bool,
     /// Both end alike and stand before the same number, as streets do.
     is_street: bool,
 }
@@ -126,7 +146,6 @@ impl Likeness {
         let beside = [-1, 1].into_iter().filter(|step| is_same(*step, *step));
         let is_named = |at: usize| is_candidate(text, at) && !text.is_initial(at);
         Self {
-            is_on_topic: share_word(&text.keywords(0..usize::MAX), &source.keywords(source.sentence(old))),
             is_street: text.shape(new + 1) == Some(Shape::Digits)
                 && source.word(old + 1) == text.word(new + 1)
                 && source.word(old).chars().rev().take(3).eq(text.word(new).chars().rev().take(3))
@@ -149,20 +168,29 @@ impl Likeness {
     /// such words, it is more often one of a list, such as of breeds.
     fn suffices(&self, old: Use, text: &Text<'_>, new: usize, is_only: bool) -> bool {
         let length = text.word(new).chars().count();
-        let may_be_pronoun = length <= PRONOUN_MAX && full_name(text, new).len() == 1;
+        let may_be_pronoun =
+            length <= PRONOUN_MAX && full_name(text, new).len() == 1 && !matches!(text.language(), "it" | "nl");
         let is_plain =
             |at: usize| text.is(at, |next| !next.capitalised && next.gap == Gap::Space && next.word.len() > 3);
         // "Marta Lindqvist joins", but not "Book Hair Removal"
         let leads_surname = self.shares_name && self.near > 1 && !text.is(new + 2, |next| next.capitalised);
         match stands_out(text, new) {
             _ if self.is_street || old == Use::Ordinary => self.is_street,
-            false if text.lexicon.capitalises_nouns || old == Use::Unclear => leads_surname,
+            // ordinary words are a name only together
+            _ if old == (Use::Heading { is_plain: true }) && !is_in_run(text, new) => false,
+            false if text.lexicon.capitalises_nouns || old != Use::Name => leads_surname,
             false if !text.is_initial(new) => self.beside > 0 && self.near > 1,
             false => leads_surname || (self.beside > 0 && is_plain(new + 1)),
             true if self.shares_name => true,
             true if text.lexicon.capitalises_nouns => old == Use::Name && self.near > 0 && self.retells,
             true if text.is_understood() => {
-                self.beside > 0 || (self.retells && self.near > 0) || (old == Use::Name && is_only && self.is_on_topic)
+                // "a Wisconsin winter" only sets a scene
+                let is_scene = text.has(new.wrapping_sub(1), Class::Article) && is_plain(new + 1);
+                let is_alike = match is_in_run(text, new) {
+                    true => old != Use::Unclear,
+                    false => old == Use::Name && !is_scene,
+                };
+                self.beside > 0 || (self.retells && self.near > 0) || (is_only && is_alike)
             }
             true if may_be_pronoun => length > 3 && self.near > 0 && self.retells,
             true => self.near > 0 || self.retells,
@@ -172,8 +200,10 @@ impl Likeness {
 
 pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
     let Pair { original, text, keep, .. } = pair;
-    // a translation spells places its own way
-    if pair.is_translation() {
+    // a translation spells places its own way, but a short text's language may be misjudged
+    let words = text.tokens.iter().filter(|token| token.shape == Shape::Word && !token.capitalised);
+    let is_kept = |token: &&Token| original.tokens.iter().any(|theirs| theirs.word == token.word);
+    if pair.is_translation() && 2 * words.clone().filter(is_kept).count() <= words.count() {
         return Vec::new();
     }
     let missing = |own: &Text<'_>, other: &Text<'_>| {

@@ -11,6 +11,15 @@ use crate::{Span, Text};
 const COMPARED_MAX: usize = 40;
 /// In tokens.
 const SHORT_SOURCE: usize = 60;
+/// So many words in a row repeat a statement.
+const REPEATED_MIN: usize = 3;
+/// Letters that a verb shares with its noun.
+const ROOT: usize = 5;
+const NOTS: [&str; 6] = ["ne", "nie", "nem", "non", "niet", "не"];
+
+fn is_not(word: &str) -> bool {
+    NOTS.iter().any(|not| word.starts_with(not))
+}
 
 /// The "free" of "gluten-free".
 pub(super) fn is_suffix(text: &Text<'_>, at: usize) -> bool {
@@ -117,6 +126,11 @@ fn is_english_negative(text: &Text<'_>, at: usize) -> bool {
 
 fn fate(own: &Text<'_>, not: usize, other: &Text<'_>) -> Fate {
     let mut clause = own.clause(not);
+    let is_copy =
+        |theirs: &[Token]| theirs.iter().map(|token| token.word.as_str()).eq(own.clause(not).map(|at| own.word(at)));
+    if other.tokens.chunk_by(|one, next| one.clause == next.clause).any(is_copy) {
+        return Fate::Kept;
+    }
     clause.end = (not + 3..clause.end)
         .find(|at| own.is(*at, |token| token.word == ":" && !token.in_value))
         .unwrap_or(clause.end);
@@ -237,7 +251,11 @@ pub(crate) fn compare(original: &Text<'_>, text: &Text<'_>, keep: Keep) -> Vec<D
         {
             None
         }
-        Fate::Affirmed { at, certain } => Some((Change::Replaced(quote(original, at), quote(text, not)), certain)),
+        Fate::Affirmed { at, certain } => {
+            // "Not with our pumps." denies the sentence before it
+            let is_reply = text.is_initial(not) && !text.is(not + 1, Token::is_content);
+            Some((Change::Replaced(quote(original, at), quote(text, not)), certain && !is_reply))
+        }
         Fate::Absent if is_translation && keep > Keep::Nothing => Some((Change::Added(quote(text, not)), false)),
         _ => None,
     });
@@ -251,14 +269,13 @@ pub(crate) fn compare(original: &Text<'_>, text: &Text<'_>, keep: Keep) -> Vec<D
 /// Without word lists: the text repeats a statement word for word, but for a word or a prefix that looks like the "not" of most
 /// European languages.
 pub(super) fn dropped_word(original: &Text<'_>, text: &Text<'_>) -> Option<Difference> {
-    const NOTS: [&str; 6] = ["ne", "nie", "nem", "non", "niet", "не"];
-    let is_not = |word: &str| NOTS.iter().any(|not| word.starts_with(not));
     let denials =
         original.tokens.iter().enumerate().filter(|(at, token)| is_not(&token.word) && !is_question(original, *at));
     denials.take(COMPARED_MAX).find_map(|(not, token)| {
         let prefixed = ["ne", "nie", "не"].iter().filter_map(|prefix| token.word.strip_prefix(prefix));
         let prefixed = prefixed.filter(|base| base.chars().count() > 3).map(|base| (base, not + 1));
-        let apart = NOTS.contains(&token.word.as_str()).then(|| (original.word(not + 1), not + 2));
+        let is_apart = NOTS.contains(&token.word.as_str()) && original.sentence(not).contains(&(not + 1));
+        let apart = is_apart.then(|| (original.word(not + 1), not + 2));
         let repeats = |at: usize, (word, next): (&str, usize)| {
             let is_beside = |ours: usize, theirs: usize| {
                 text.shape(ours) == Some(Shape::Word) && text.word(ours) == original.word(theirs)
@@ -272,6 +289,42 @@ pub(super) fn dropped_word(original: &Text<'_>, text: &Text<'_>) -> Option<Diffe
         let at =
             apart.into_iter().chain(prefixed).find_map(|rest| (0..text.tokens.len()).find(|at| repeats(*at, rest)))?;
         Some(Change::Replaced(quote(original, not), quote(text, at)).of(Subject::Negation, true))
+    })
+}
+
+/// A "not" and its verb stand before the very words that the original affirms, of the same verb or the same subject.
+pub(super) fn added_word(original: &Text<'_>, text: &Text<'_>) -> Option<Difference> {
+    let is_plain_not = |at: &usize| match text.term(*at, Class::Not) {
+        Some(term) => term.key.is_empty(),
+        // the Italian "ne" is a pronoun
+        None => !text.is_understood() && text.word(*at) != "ne" && NOTS.contains(&text.word(*at)),
+    };
+    let denies = |at: usize| is_negative(original, at) || (!original.is_understood() && is_not(original.word(at)));
+    let nots = (0..text.tokens.len()).filter(is_plain_not).filter(|at| !is_question(text, *at));
+    nots.take(COMPARED_MAX).find_map(|not| {
+        let clause = text.clause(not);
+        let verb = not + text.term(not, Class::Not).map_or(1, |term| term.length);
+        let root = text.keywords(verb..verb + 1).pop()?.chars().take(ROOT).collect::<String>();
+        let subject = if text.is_understood() { text.keywords(clause.start..not).pop() } else { None };
+        let is_repeated = |ours: usize, theirs: usize| {
+            let is_same = |step: usize| {
+                text.shape(ours + step) == Some(Shape::Word) && text.word(ours + step) == original.word(theirs + step)
+            };
+            (0..REPEATED_MIN).all(is_same)
+                && ours + REPEATED_MIN <= clause.end
+                && text.keywords(verb + 1..ours).is_empty()
+                && !text.keywords(ours..ours + REPEATED_MIN).is_empty()
+        };
+        let is_affirmed = |at: usize| {
+            let has_verb = original.keywords(original.sentence(at)).iter().any(|word| word.starts_with(&root));
+            let has_subject = subject.is_some_and(|subject| original.keywords(original.line(at)).contains(&subject));
+            let is_denied = (original.sentence(at).start..original.clause(at).end).any(denies);
+            (has_verb || has_subject) && !is_denied && !is_question(original, at)
+        };
+        let mut repeated = (0..original.tokens.len()).filter(|at| (verb..verb + 3).any(|ours| is_repeated(ours, *at)));
+        // the original may say both, of different things
+        let at = repeated.clone().next().filter(|_| repeated.all(is_affirmed))?;
+        Some(Change::Replaced(quote(original, at), quote(text, not)).of(Subject::Negation, true))
     })
 }
 

@@ -59,7 +59,12 @@ impl Text<'_> {
 
 /// The words and values in a value's clause, weighted by their nearness. `partner` ends the clause.
 fn context(text: &Text<'_>, found: &Found, partner: &Found) -> Context {
-    let (clause, own) = (text.clause(found.tokens.start), &found.tokens);
+    let own = &found.tokens;
+    let mut clause = text.clause(own.start);
+    // a cell that has only the value is about the cells before it
+    if text.word(clause.start) == "|" && text.keywords(clause.clone()).is_empty() {
+        clause.start = text.line(own.start).start;
+    }
     let feature = |at: usize| match text.values.iter().find(|other| !other.weak && other.tokens.contains(&at)) {
         Some(other) => (other.tokens.start == at).then(|| format!("{:?}", other.value)),
         None => {

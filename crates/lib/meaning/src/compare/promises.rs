@@ -5,6 +5,7 @@ use super::rows::share_word;
 use super::{Change, Difference, Pair, Subject};
 use crate::Text;
 use crate::lexicon::{Class, Term};
+use crate::tokens::Gap;
 
 /// Naming one of these supports the claim to be free of it only beside a "no".
 const INGREDIENTS: [&str; 5] = ["gluten", "dairy", "nuts", "sugar", "alcohol"];
@@ -23,6 +24,14 @@ fn supports<'a>(source: &'a Text<'_>, key: &'a str) -> impl Iterator<Item = usiz
     terms.filter(is_support).map(|(at, _)| at)
 }
 
+/// Whether the "free" at `at` may be said of something that is sold. "Free refills" make no coffee free.
+fn gives_away(source: &Text<'_>, at: usize) -> bool {
+    let is_before_noun = source.term(at, Class::Claim).is_some_and(|claim| claim.length == 1)
+        && source.is(at + 1, |next| next.is_content() && next.gap == Gap::Space);
+    let mut near = if is_before_noun { at + 1..at + 4 } else { source.line(at) };
+    near.any(|at| source.has(at, Class::Offer))
+}
+
 pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
     let text = pair.text;
     let mut all = Vec::<(&str, Difference)>::new();
@@ -39,10 +48,14 @@ pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
                 })
         };
         let is_made = |source: &Text<'_>| supports(source, term.key).next().is_some() || is_inflected(source);
+        // "free" is a price only before something that is sold
+        let end = at + term.length;
+        let offer = (end..end + 2).find(|near| term.key == "free" && text.has(*near, Class::Offer));
         // the rest of the material vouches only for the same product, unless the claim is all over it
         let words = [text.keywords(0..at), text.keywords(at + term.length..usize::MAX)].concat();
         let places =
             pair.material.iter().flat_map(|source| supports(source, term.key).map(move |there| (source, there)));
+        let places = places.filter(|(source, there)| offer.is_none() || gives_away(source, *there));
         let is_made_of_it = |(count, (source, there)): (usize, (&Text<'_>, usize))| {
             let lines = source.line(source.line(there).start.saturating_sub(1)).start..source.line(there).end;
             count + 1 >= GENERAL_FROM || !INGREDIENTS.contains(&term.key) || share_word(&words, &source.keywords(lines))
@@ -50,9 +63,6 @@ pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
         if pair.sources().any(is_made) || places.enumerate().any(is_made_of_it) {
             continue;
         }
-        // "free" is a price only before something that is sold
-        let end = at + term.length;
-        let offer = (end..end + 2).find(|near| term.key == "free" && text.has(*near, Class::Offer));
         let certain = term.key != "free" || term.class == Class::Promise || offer.is_some();
         let words = text.span(at..offer.map_or(end, |near| near + 1));
         all.push((term.key, Change::Added(words).of(Subject::Promise, certain)));

@@ -222,6 +222,11 @@ fn is_in_material(pair: Pair<'_>, new: &Found, rivals: &[&Row<'_>]) -> bool {
     let places = pair.material.iter().flat_map(|source| source.values.iter().map(move |known| (source, known)));
     let is_it = |(source, known): &(&Text<'_>, &Found)| match new.value {
         Value::Weekdays(days) => known.value.kind() == Kind::Weekday && days & !weekdays_in(source, 0..usize::MAX) == 0,
+        // neither "2 guests" nor "14 days" is 14:00
+        Value::Time { .. } if known.value.kind() == Kind::Number => lacks_only_unit(source, known, new),
+        Value::Time { .. } if known.value.amount().is_some() && !source.has(known.tokens.end - 1, Class::Clock) => {
+            false
+        }
         _ => is_same(&new.value, &known.value),
     };
     places.filter(is_it).take(COMPARED_MAX).any(|(source, known)| {
