@@ -181,7 +181,7 @@ macro_rules! commands {
             week_schedule::DismissFfmpegHint => (), "dismiss_ffmpeg_hint", Writes[Assistant];
             plan_warnings::ListPlanWarnings => plan_warnings::PlanWarnings, "list_plan_warnings", Reads[Posts, Documents, Personas, Accounts];
             plan_warnings::CheckPostFacts => facts::FactCheck, "check_post_facts", Reads[Documents, Posts];
-            plan_warnings::ConfirmPlanWarning => program::Saved, "confirm_plan_warning", Writes[Documents];
+            plan_warnings::ConfirmPlanWarning => program::Saved, "confirm_plan_warning", Writes[Posts, Jobs, Documents, Media];
             plan_warnings::FixPlanWarning => plan_warnings::PlanWarningFixed, "fix_plan_warning", Writes[Posts, Documents, Media];
             plan_warnings::GetSecondReading => Option<String>, "get_second_reading", Reads[Posts, Documents, Personas, Assistant];
             plan_warnings::GetLastLook => Option<plan_warnings::LastLookRequest>, "get_last_look", Reads[Posts, Documents, Personas, Assistant];
