@@ -8,6 +8,9 @@ unread = Ihre Nachricht · noch nicht gelesen
 reading = Ihre Nachricht · wird gelesen …
 unused = Ihre Nachricht · nicht verwendet
 post-as-typed = Wörtlich posten
+all-public = Ihre Kundschaft sieht den ganzen Text. Entfernen Sie alles, was privat oder für Sendoff gedacht ist.
+replaces-message = Der Entwurf ersetzt Ihre Nachricht. Was Sie entfernen, wird nicht gespeichert.
+add-draft = Entwurf hinzufügen
 posted = Entwurf mit Ihren Worten hinzugefügt.
 remove = „{ $words }“ entfernen
 removed = Entfernt.
@@ -49,6 +52,7 @@ saved =
         [one] { $count } Eintrag gespeichert
        *[other] { $count } Einträge gespeichert
     }
+fold = Liste ausblenden
 click-to-correct = Klicken Sie auf einen Eintrag, um ihn zu korrigieren.
 questions =
     { $count ->

@@ -10,6 +10,9 @@ unread = Your message · not read yet
 reading = Your message · reading…
 unused = Your message · not used
 post-as-typed = Post it as typed
+all-public = Customers will see all of these words. Remove anything that is private or meant for Sendoff.
+replaces-message = The draft replaces your message. Words that you remove aren’t saved.
+add-draft = Add draft
 posted = Added a draft in your words.
 # $words (String)
 remove = Remove “{ $words }”
@@ -56,6 +59,7 @@ saved =
         [one] { $count } thing is saved
        *[other] { $count } things are saved
     }
+fold = Hide the list
 click-to-correct = Click anything to correct it.
 # $count (Number)
 questions =

@@ -28,21 +28,32 @@ fn a_note_below_the_week_is_no_post_until_it_is_chosen_and_its_chip_is_corrected
     window.show("#/calendar/plan", "#plan-note-text");
     window.press(&["m"]);
     focus_matches(window, "#plan-note-text");
-    window.type_keys("We have a new oven.");
+    window.type_keys("We have a new oven. Don't say what it cost.");
     window.press(&[key::ENTER]);
     window.see("Your message · not read yet");
     shows(window, "#plan-notes #plan-copy-brief", 1);
     assert_eq!(drafts(window), planned);
     inspect(window, "week-note");
+    by_id(window, "plan-notes-fold").click();
+    shows(window, "#plan-notes", 0);
+    by_id(window, "plan-notes-toggle").click();
 
     window.button("Post it as typed").click();
+    window.see("Customers will see all of these words.");
+    assert_eq!(drafts(window), planned);
+    by_id(window, "note-post-words").rewrite("We have a new oven.");
+    inspect(window, "week-note-form");
+    by_id(window, "post-note").click();
     shows(window, ".planned-post", planned.len() + 1);
     shows(window, "#plan-copy-brief", 0);
+    shows(window, ".note-chip.message", 0);
     let before = first_item(window);
+    assert_eq!(before["text"], "We have a new oven.");
     let closed = before["written"].as_str().unwrap().parse::<Date>().unwrap() + 2.days();
     window.find("//button[contains(@class, 'note-text')]").click();
-    window.find("//dialog//button[contains(., 'Event')]").click();
     by_id(window, "item-words").rewrite("We have two new ovens.");
+    shows(window, "#item-closed", 0);
+    window.find("//dialog//button[contains(., 'Closed')]").click();
     by_id(window, "item-closed").rewrite(&closed.to_string());
     inspect(window, "week-item-form");
     by_id(window, "save-item").click();
@@ -50,7 +61,7 @@ fn a_note_below_the_week_is_no_post_until_it_is_chosen_and_its_chip_is_corrected
     let item = first_item(window);
     assert_eq!(
         json!([item["kind"], item["text"], item["closed"]]),
-        json!(["event", "We have two new ovens.", [closed]])
+        json!(["closure", "We have two new ovens.", [closed]])
     );
     inspect(window, "week-items");
     window.button("Undo").click();

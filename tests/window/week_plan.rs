@@ -154,6 +154,7 @@ fn keys_act_on_the_focused_draft_and_stay_in_the_news_field() {
     window.press(&[key::ENTER]);
     window.see("Message saved.");
     window.button("Post it as typed").click();
+    by_id(window, "post-note").click();
     window.see("Added a draft in your words.");
     by_id(window, "plan-back").click();
     shows(window, ".planned-post", planned.len());

@@ -65,6 +65,7 @@ fn the_first_news_leaves_the_unwritten_week_open() {
     window.see("Your message · not read yet");
     assert!(drafts(&window).is_empty());
     window.button("Post it as typed").click();
+    by_id(&window, "post-note").click();
     window.find("//*[contains(@class, 'unwritten-day')]/p[contains(., 'oven')]");
     shows(&window, ".planned-post", 0);
 

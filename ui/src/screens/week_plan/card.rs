@@ -113,9 +113,10 @@ fn doubts(draft: &PlannedDraftView, open: &[&PlanWarning], texts: &'static Texts
     let mut doubts: Vec<String> = draft.warnings.iter().map(|one| texts.assistant.warning(one)).collect();
     let is_explained = !draft.contradictions.is_empty() || open.iter().any(|warning| warning.words.is_some());
     if draft.needs_review() && !is_explained {
+        let once_kept = PlannedDraftView { kept: true, ..draft.clone() };
         if draft.problems.is_empty() {
             doubts.push(t.needs_writing().to_owned());
-        } else if !open.is_empty() {
+        } else if !open.is_empty() && !once_kept.needs_review() {
             doubts.push(t.needs_review().to_owned());
         }
     }

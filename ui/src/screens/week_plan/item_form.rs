@@ -114,7 +114,7 @@ pub fn ItemDialog(props: &Props) -> Html {
                             onchange={change(&form, |form, day: String| form.next_closed = day.parse().ok())} />
                         <Button key="add" id="add-closed-day" onclick={add_closed}>{ t.add_closed() }</Button>
                     </div>
-                    if form.kind == ItemKind::Closure { <p class="hint">{ t.closed_follow() }</p> }
+                    <p class="hint">{ t.closed_follow() }</p>
                 </Choices>
                 <Choices label={t.closed_weekly()} class={classes!("field")}><div class="row wrap">{ for weekdays }</div></Choices>
             }

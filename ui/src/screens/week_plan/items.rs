@@ -9,10 +9,11 @@ use contract::news::{
 use contract::personas::ListPersonas;
 use contract::upcoming_check::CheckUpcomingPosts;
 use domain::days::Days;
-use domain::id::DocumentId;
+use domain::id::{DocumentId, PersonaId};
 use yew::prelude::*;
 
 use super::item_form::{ItemDialog, say_corrected};
+use super::note_form::NoteDialog;
 use crate::backend::{Action, use_action, use_query, use_query_if};
 use crate::components::{Button, Glyph, Icon, IconButton, Look, Row, To, Urgency};
 use crate::frame::context::{Toaster, use_frame};
@@ -29,6 +30,7 @@ const NAMED_MAX: usize = 60;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
+    pub persona: PersonaId,
     pub told: Rc<NotesAndItems>,
     pub may_change: bool,
     /// A writer is at work.
@@ -41,7 +43,7 @@ pub struct Props {
 #[component]
 pub fn Chips(props: &Props) -> Html {
     let t = use_texts().owner_notes;
-    let Props { may_change, is_reading, field, .. } = *props;
+    let Props { persona, may_change, is_reading, field, .. } = *props;
     let NotesAndItems { notes, items } = &*props.told;
     let check = use_query_if((!items.is_empty()).then_some(CheckUpcomingPosts { limit: Some(OUTDATED_MAX) }));
     let check = check.data.unwrap_or_default();
@@ -52,7 +54,7 @@ pub fn Chips(props: &Props) -> Html {
         html! { <ItemChip key={item.id.to_string()} item={item.clone()} {contradicted} {may_change} ondone={ondone.clone()} /> }
     };
     let note_chip = |note: &OpenNote| {
-        html! { <NoteChip key={format!("note-{}", note.id)} note={note.clone()} {may_change} {is_reading} ondone={ondone.clone()} /> }
+        html! { <NoteChip key={format!("note-{}", note.id)} {persona} note={note.clone()} {may_change} {is_reading} ondone={ondone.clone()} /> }
     };
     let (asked, settled): (Vec<&ItemView>, Vec<&ItemView>) = items.iter().partition(|item| item.question.is_some());
     let mut chips: Vec<Html> = asked.into_iter().map(&item_chip).collect();
@@ -63,7 +65,7 @@ pub fn Chips(props: &Props) -> Html {
     }
 }
 
-/// The buttons that notes and items share.
+/// A chip's buttons that run a command at once.
 struct Buttons<'a> {
     id: DocumentId,
     action: &'a Action,
@@ -111,6 +113,7 @@ impl Buttons<'_> {
 
 #[derive(Properties, PartialEq)]
 struct NoteProps {
+    persona: PersonaId,
     note: OpenNote,
     may_change: bool,
     is_reading: bool,
@@ -124,6 +127,8 @@ fn NoteChip(props: &NoteProps) -> Html {
     let note = &props.note;
     let action = use_action();
     let buttons = Buttons { id: note.id, action: &action, toaster: &toaster, ondone: &props.ondone };
+    let is_posting = use_state_eq(|| false);
+    let show = is_posting.setter().to_callback();
     let state = match (note.is_read, props.is_reading) {
         (true, _) => t.unused(),
         (false, true) => t.reading(),
@@ -136,10 +141,13 @@ fn NoteChip(props: &NoteProps) -> Html {
                 <span class="note-words" dir="auto" title={note.text.clone()}>{ &note.text }</span>
             </div>
             if props.may_change {
-                <div class="row wrap sm">{ buttons.post_as_typed() }</div>
+                <div class="row wrap sm"><Button onclick={show.reform(|_: MouseEvent| true)}>{ t.post_as_typed() }</Button></div>
                 { buttons.remove(&note.text) }
             }
             if let Some(error) = action.error() { { refusal(error, texts) } }
+            if *is_posting {
+                <NoteDialog persona={props.persona} note={note.clone()} onclose={show.reform(|()| false)} ondone={props.ondone.clone()} />
+            }
         </li>
     }
 }

@@ -17,6 +17,7 @@ mod late_copy;
 mod lessons;
 mod material;
 mod news;
+mod note_form;
 mod notices;
 mod piece;
 mod reels;

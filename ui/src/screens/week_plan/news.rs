@@ -6,6 +6,7 @@ use contract::news::{ListNotes, NotesAndItems};
 use contract::week_brief::{GetWeekBrief, WeekBrief};
 use domain::id::PersonaId;
 use ui_state::screens::week_plan::TELL;
+use web_sys::Element;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -25,6 +26,17 @@ use crate::screens::questions::refusal;
 pub const FIELD: &str = "plan-news-text";
 /// Below the posts.
 const PANEL_FIELD: &str = "plan-note-text";
+/// The empty element at the end of the page, in which the chips unfold without covering a post.
+pub const LIST_PLACE: &str = "plan-notes-place";
+const TOGGLE: &str = "plan-notes-toggle";
+
+fn list_place() -> Option<Element> {
+    platform::document()?.get_element_by_id(LIST_PLACE)
+}
+
+fn reveal_list() {
+    platform::after_frame(|| list_place().iter().for_each(platform::scroll_near));
+}
 
 /// Enter saves, and Esc leaves. Shift+Enter starts a new line.
 fn field_keys(onsave: Callback<()>, onleave: Callback<()>) -> Callback<KeyboardEvent> {
@@ -108,7 +120,7 @@ pub fn WeekNews(props: &Props) -> Html {
     html! {
         <section id="plan-news" aria-label={t.title()}>
             <div class="unwritten-head"><h2>{ t.title() }</h2><span class="muted">{ texts.frame.optional() }</span></div>
-            <Chips told={told.data.clone().unwrap_or_default()} may_change={typed.may_change} is_reading={props.is_reading} field={FIELD} />
+            <Chips persona={props.persona} told={told.data.clone().unwrap_or_default()} may_change={typed.may_change} is_reading={props.is_reading} field={FIELD} />
             if let Some(error) = &told.error { { refusal(error, texts) } }
             if typed.may_change { { note_box.field } }
             if typed.has_text() {
@@ -140,7 +152,7 @@ pub struct PanelProps {
     pub onshort: Callback<bool>,
 }
 
-/// The box below a planned week. Its chips unfold while something is new or waits, and an unread note offers the writer.
+/// The box below a planned week. Its chips unfold at the end of the page while something is new or waits, and an unread note offers the writer.
 #[component]
 pub fn NotesPanel(props: &PanelProps) -> Html {
     let (texts, _, _) = use_frame();
@@ -152,7 +164,8 @@ pub fn NotesPanel(props: &PanelProps) -> Html {
     let told = props.told.data.clone().unwrap_or_default();
     let count = told.notes.len() + told.items.len();
     let unread = told.notes.iter().filter(|note| !note.is_read).count();
-    let waiting = unread + told.items.iter().filter(|item| item.question.is_some()).count();
+    let asked = told.items.iter().filter(|item| item.question.is_some()).count();
+    let waiting = unread + asked;
     let imported = props.answer.imported.as_ref().map_or(0, |done| done.items.len());
     let is_open = use_state_eq(|| false);
     use_effect_with((waiting, imported), {
@@ -160,8 +173,17 @@ pub fn NotesPanel(props: &PanelProps) -> Html {
         move |(waiting, imported)| {
             if waiting + imported > 0 {
                 is_open.set(true);
+                let focused = platform::document().and_then(|document| document.active_element());
+                if focused.is_some_and(|focused| focused.id() == PANEL_FIELD) {
+                    reveal_list();
+                }
             }
         }
+    });
+    let place = use_state_eq(|| None::<Element>);
+    use_effect_with((), {
+        let place = place.setter();
+        move |()| place.set(list_place())
     });
     if !typed.may_change && count == 0 {
         return Html::default();
@@ -186,18 +208,38 @@ pub fn NotesPanel(props: &PanelProps) -> Html {
             }
         }),
     };
-    let toggle = is_open.setter().to_callback().reform(move |_: MouseEvent| !is_unfolded);
+    let unfold = is_open.setter().to_callback().reform(|_: MouseEvent| {
+        reveal_list();
+        true
+    });
+    let fold = is_open.setter().to_callback().reform(|_: MouseEvent| {
+        platform::focus_id(TOGGLE);
+        false
+    });
+    let hint = match writer {
+        Some(_) => texts.unwritten_week.replaces_drafts(),
+        None if typed.may_change && !told.items.is_empty() => t.click_to_correct(),
+        None => t.list(),
+    };
+    let list = (*place).clone().filter(|_| is_unfolded).map(|place| {
+        let list = html! {
+            <section id="plan-notes" class="card notes-panel" aria-label={t.list()}>
+                <div class="notes-main">
+                    <div class="row">
+                        <p class="sm muted grow">{ hint }</p>
+                        <IconButton id="plan-notes-fold" icon={Icon::Down} label={t.fold()} onclick={fold} />
+                    </div>
+                    <Chips persona={props.persona} {told} may_change={typed.may_change} is_reading={props.is_running} field={PANEL_FIELD} />
+                </div>
+                if let Some(writer) = writer { <div class="notes-writer">{ writer }</div> }
+            </section>
+        };
+        create_portal(list, place)
+    });
+    let summary = if asked > 0 { t.questions(asked) } else { t.saved(count) };
     html! {
-        <section id="plan-notes" class="card notes-panel" aria-label={t.title()}>
+        <section class="card notes-panel notes-box" aria-label={t.title()}>
             <div class="notes-main">
-                if is_unfolded {
-                    if writer.is_some() {
-                        <p class="sm muted">{ texts.unwritten_week.replaces_drafts() }</p>
-                    } else if typed.may_change && !told.items.is_empty() {
-                        <p class="sm muted">{ t.click_to_correct() }</p>
-                    }
-                    <Chips {told} may_change={typed.may_change} is_reading={props.is_running} field={PANEL_FIELD} />
-                }
                 <div class="row">
                     if typed.may_change {
                         <label for={PANEL_FIELD} class="row"><Glyph icon={Icon::Sparkle} />{ t.title() }</label>
@@ -205,15 +247,13 @@ pub fn NotesPanel(props: &PanelProps) -> Html {
                         <IconButton id="plan-note-add" icon={Icon::Send} label={t.send()} disabled={!typed.has_text()} onclick={note_box.onsave} />
                     }
                     if count > 0 {
-                        <button type="button" id="plan-notes-toggle" class="btn quiet" aria-expanded={is_unfolded.to_string()} onclick={toggle}>
-                            { t.saved(count) }<Glyph icon={if is_unfolded { Icon::Down } else { Icon::Up }} />
-                        </button>
+                        <button type="button" id={TOGGLE} class="btn quiet" onclick={unfold}>{ summary }<Glyph icon={Icon::Up} /></button>
                     }
                 </div>
                 if let Some(error) = &props.told.error { { refusal(error, texts) } }
                 { note_box.refusal }
             </div>
-            if let Some(writer) = writer { <div class="notes-writer">{ writer }</div> }
+            { list.unwrap_or_default() }
         </section>
     }
 }

@@ -2,13 +2,14 @@
 
 use contract::facts::ContradictionKind;
 use contract::plan_warnings::{Cause, ConfirmPlanWarning, FixPlanWarning, PictureFix, PlanWarning, Why};
+use contract::posts::ImageSize;
 use domain::id::PostId;
 use domain::text::closing;
 use yew::prelude::*;
 
 use crate::backend::{call, use_action};
 use crate::components::facts::quote;
-use crate::components::{Button, Glyph, Icon};
+use crate::components::{Button, Glyph, Icon, Picture};
 use crate::frame::context::use_frame;
 use crate::i18n::Texts;
 
@@ -104,6 +105,10 @@ pub fn Warning(props: &Props) -> Html {
     };
     // with a value to use, the sentence says it all
     let passage = passage.filter(|_| warning.fix.is_none()).map(|contradiction| quote(&contradiction.passage));
+    let suggested = match &warning.why {
+        Why::Picture { fix: PictureFix::OtherPhoto(photo), .. } if !warning.confirmed => Some(*photo),
+        _ => None,
+    };
     html! {
         <li class={classes!("planned-warning", warning.confirmed.then_some("muted"))}>
             <p class="row">
@@ -112,6 +117,9 @@ pub fn Warning(props: &Props) -> Html {
             { passage.unwrap_or_default() }
             if let Some(right) = warning.fix.as_ref().filter(|right| is_about_meaning && !right.is_empty()) {
                 <blockquote dir="auto">{ right }</blockquote>
+            }
+            if let Some(media) = suggested {
+                <div class="planned-suggested"><Picture {media} alt="" size={ImageSize::Thumb} /></div>
             }
             if props.may_edit && warning.words.is_some() {
                 <div class="row wrap">

@@ -2,6 +2,7 @@
 
 use contract::reels::ReelProblem;
 use contract::{ApiError, BadFile, BadInput, Code};
+use domain::Reject;
 use locale::Language;
 
 use super::{ErrorsTexts, Texts};
@@ -9,8 +10,13 @@ use super::{ErrorsTexts, Texts};
 impl Texts {
     /// What happened and what to do.
     pub fn error(&self, error: &ApiError) -> String {
+        let has_raw_dates = matches!(error.reject.as_deref(), Some(Reject::OutsideDays { .. }));
         // the error's own message is English, and often more specific than its type
-        if self.language == Language::English { error.message.clone() } else { self.errors.by_type(error) }
+        if self.language == Language::English && !has_raw_dates {
+            error.message.clone()
+        } else {
+            self.errors.by_type(error)
+        }
     }
 
     /// A short name for what went wrong.

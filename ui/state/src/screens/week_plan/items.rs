@@ -91,7 +91,7 @@ impl ItemForm {
     }
 
     pub const fn may_close(&self) -> bool {
-        !matches!(self.kind, ItemKind::Review | ItemKind::Instruction)
+        matches!(self.kind, ItemKind::Closure)
     }
 
     pub fn add_closed(&mut self) {
@@ -116,13 +116,14 @@ impl ItemForm {
         if self.days.is_empty() {
             return Err(Fault::DaysReversed);
         }
+        let may_close = self.may_close();
         Ok(CorrectItem {
             item: item.id,
             kind: (self.kind != item.kind).then_some(self.kind),
             text: (self.text != item.text).then_some(self.text),
             days: (self.days != item.days || item.question.is_some()).then_some(self.days),
-            closed: (self.closed != item.closed).then_some(self.closed),
-            weekly: (self.weekly != item.weekly).then_some(self.weekly),
+            closed: (may_close && self.closed != item.closed).then_some(self.closed),
+            weekly: (may_close && self.weekly != item.weekly).then_some(self.weekly),
         })
     }
 }
@@ -165,6 +166,8 @@ mod tests {
             typed.correction(&item),
             Ok(CorrectItem { closed: Some([TODAY, FRIDAY].into()), ..unchanged.clone() })
         );
+        let offer = ItemForm { kind: ItemKind::Offer, next_closed: Some(TODAY), ..ItemForm::of(&item) };
+        assert_eq!(offer.correction(&item), Ok(CorrectItem { kind: Some(ItemKind::Offer), ..unchanged.clone() }));
         item.question = Some(Question::default());
         assert_eq!(ItemForm::of(&item).correction(&item), Ok(CorrectItem { days: Some(item.days), ..unchanged }));
         let reversed = ItemForm { days: Days { from: Some(FRIDAY), until: Some(TODAY) }, ..ItemForm::of(&item) };
