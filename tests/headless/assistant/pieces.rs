@@ -48,6 +48,10 @@ fn an_article_becomes_passages_over_two_weeks_which_only_its_own_posts_replace()
     let [first, last] = [0, 2].map(|at| week[at]["at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap());
     assert!((9 * 24..14 * 24).contains(&last.duration_since(first).as_hours()), "{first} to {last}");
     assert!(week[0]["topic"]["reason"].as_str().unwrap().contains("\nPhoto to take"));
+    let held = || {
+        Vec::from_iter(list(&scene.ask("get_week_schedule", json!({}))["held"]).iter().map(|one| one["hold"].clone()))
+    };
+    assert_eq!(held(), ["starting_point"; 3]);
     let again = scene.ask("draft_piece", request);
     assert_eq!(json!([again["added"], again["unchanged"], again["undo"]]), json!([[], 3, []]));
 
@@ -62,6 +66,7 @@ fn an_article_becomes_passages_over_two_weeks_which_only_its_own_posts_replace()
     let written =
         scene.ask("import_week_plan", json!({ "text": answer(&brief, &[("Keep your loaf in linen.", STORAGE)]) }));
     assert_eq!(texts(&scene)[0], format!("Keep your loaf in linen.\n\n{LINK}"), "{written}");
+    assert_eq!(drafts(&scene.laptop)[0]["topic"]["is_passage"], Value::Null, "a writer's post is finished");
     for undo in [&written, &other, &drafted].into_iter().flat_map(|done| list(&done["undo"])) {
         scene.ask("undo", json!({ "undo": undo }));
     }

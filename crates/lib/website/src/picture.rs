@@ -1,4 +1,4 @@
-//! What a downloaded image looks like: whether it is a photo, the same as another, and its main colour.
+//! What a downloaded image looks like: whether it is a photo, the same as another, and its colours.
 
 use std::collections::BTreeMap;
 
@@ -99,11 +99,6 @@ impl Picture {
             self.samples.get(cell * SAMPLES * SAMPLES + y % SAMPLES * SAMPLES + x % SAMPLES).copied()
         });
         Self { width: other.width, height: other.height, samples: samples.collect() }.cells().collect()
-    }
-
-    /// The most frequent colour that isn't black, white or grey.
-    pub fn main_colour(&self) -> Option<Rgb> {
-        self.colours().first().map(|(colour, _)| *colour)
     }
 
     /// The colours but black, white and grey, the most frequent first, each with its share of them.

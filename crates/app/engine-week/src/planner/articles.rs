@@ -34,7 +34,7 @@ struct Page {
     read_at: Timestamp,
     /// Empty if it couldn't be read.
     text: String,
-    /// The best one that stands alone, for a summary that is cut off.
+    /// Its first passage, for a summary that is cut off.
     passage: Option<String>,
 }
 
@@ -90,10 +90,9 @@ impl Planner {
             text = page_text(engine, &self.website.url, &link) => text,
             () = engine.ports.clock.sleep(FEED_WAIT) => None,
         };
-        let language = self.language.clone();
         let page = blocking(move || {
             let text: String = text.unwrap_or_default().chars().take(TEXT_MAX).collect();
-            let passage = Piece::of_page("", &text).points(&language, 1).pop().map(|point| point.text);
+            let passage = Piece::of_page("", &text).points(1).pop().map(|point| point.text);
             Page { read_at, text, passage }
         });
         if let Ok(page) = page.await {

@@ -47,6 +47,8 @@ const REASON_MAX: usize = 500;
 pub enum OwnKind {
     News,
     Answer,
+    /// Code took it out of a long piece, so its draft is a starting point.
+    Passage,
     #[default]
     Other,
 }
@@ -148,7 +150,9 @@ pub(super) async fn give_accounts(call: &Call, persona: PersonaId) -> Result<(),
         let slide = cards.first().and_then(|found| found.card.text.slides.first());
         let has_its_words = |news: &News| news.text == source.text || is_reminder_of(&source.text, news);
         // only an answer's card has a label, which is its lead-in
-        let kind = if item.is_some() || news.iter().any(has_its_words) {
+        let kind = if entry.proposal.topic.is_passage {
+            OwnKind::Passage
+        } else if item.is_some() || news.iter().any(has_its_words) {
             OwnKind::News
         } else if slide.is_some_and(|slide| slide.fields.contains_key("label")) {
             OwnKind::Answer
@@ -233,7 +237,17 @@ impl OwnWords {
         let source =
             Source { title, text: self.text.trim().chars().take(Topic::TEXT_MAX).collect(), link: link.clone() };
         let (origin, reason) = (shortened(&self.context, Draft::TITLE_MAX), shortened(&self.reason, REASON_MAX));
-        Topic { kind: TopicKind::Idea, source, origin, url: link, reason, item: self.item, ..Topic::default() }
+        let is_passage = self.kind == OwnKind::Passage;
+        Topic {
+            kind: TopicKind::Idea,
+            source,
+            origin,
+            url: link,
+            reason,
+            is_passage,
+            item: self.item,
+            ..Topic::default()
+        }
     }
 }
 

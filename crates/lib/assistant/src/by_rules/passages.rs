@@ -170,7 +170,7 @@ fn passages<'a>(Block { heading, mut lines }: Block<'a>, language: &str) -> impl
 }
 
 /// As many of its first sentences as have room.
-fn opening(text: &str, room: usize) -> String {
+pub(super) fn opening(text: &str, room: usize) -> String {
     let mut opening = String::new();
     for sentence in split(text) {
         if opening.chars().count() + sentence.trim_end().chars().count() > room {

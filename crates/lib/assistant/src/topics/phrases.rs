@@ -30,17 +30,11 @@ impl Phrases {
 
     /// `phrases` are separated by commas.
     pub fn has(&self, phrases: &str) -> bool {
-        phrases.split(',').any(|phrase| self.find(phrase.trim()).is_some())
+        phrases.split(',').any(|phrase| self.has_phrase(phrase.trim()))
     }
 
     pub fn has_listed(&self, name: &str) -> bool {
-        list(name).any(|phrase| self.find(phrase).is_some())
-    }
-
-    /// Whether a phrase of the list starts within the first `count` words.
-    pub fn opens_with(&self, name: &str, count: usize) -> bool {
-        let end = self.0.match_indices(' ').nth(count).map_or(self.0.len(), |(at, _)| at);
-        list(name).any(|phrase| self.find(phrase).is_some_and(|at| at < end))
+        list(name).any(|phrase| self.has_phrase(phrase))
     }
 
     /// Whether it has all of the other's words, in a row.
@@ -52,10 +46,10 @@ impl Phrases {
         self.0.trim().is_empty()
     }
 
-    fn find(&self, phrase: &str) -> Option<usize> {
+    fn has_phrase(&self, phrase: &str) -> bool {
         let (phrase, is_open) = phrase.strip_suffix('*').map_or((phrase, false), |start| (start, true));
         let is_space = |at: usize| self.0.as_bytes().get(at) == Some(&b' ');
         let mut places = self.0.match_indices(phrase).map(|(at, _)| at);
-        places.find(|at| is_space(at.wrapping_sub(1)) && (is_open || is_space(at + phrase.len())))
+        places.any(|at| is_space(at.wrapping_sub(1)) && (is_open || is_space(at + phrase.len())))
     }
 }

@@ -1,6 +1,6 @@
 //! Whether a heading names a subject, and whether a text is a whole sentence.
 
-use super::phrases::{Phrases, list};
+use super::phrases::list;
 
 /// In characters, as on an event's card.
 pub(crate) const TITLE_MAX: usize = 70;
@@ -25,21 +25,16 @@ pub(crate) fn is_question(text: &str) -> bool {
 pub(crate) fn is_whole(sentence: &str) -> bool {
     let end = sentence.trim_end_matches(|letter: char| !letter.is_alphanumeric() && !".!?。！？:,;".contains(letter));
     let letters = sentence.chars().filter(|letter| letter.is_alphabetic());
-    let lacks_clause = Phrases::of(sentence).opens_with("condition", 1) && !sentence.contains([',', '?', '–', '—']);
     let is_shouted = 2 * letters.clone().filter(|letter| letter.is_uppercase()).count() > letters.count();
-    starts_well(sentence)
-        && end.ends_with(['.', '!', '?', '。', '！', '？'])
-        && is_tidy(sentence)
-        && !is_shouted
-        && !lacks_clause
+    starts_well(sentence) && end.ends_with(['.', '!', '?', '。', '！', '？']) && is_tidy(sentence) && !is_shouted
 }
 
-pub(crate) fn starts_well(text: &str) -> bool {
+fn starts_well(text: &str) -> bool {
     text.trim_start_matches(['¿', '¡']).starts_with(|first: char| first.is_alphanumeric() && !first.is_lowercase())
 }
 
 /// It has no marks of a table, a template, a footnote or a teaser, and no words that ran together.
-pub(crate) fn is_tidy(text: &str) -> bool {
+fn is_tidy(text: &str) -> bool {
     let count = |marks: &[char]| text.matches(marks).count();
     let letters: Vec<char> = text.chars().collect();
     let runs_together = |run: &[char]| matches!(run, [a, b, '.' | '!' | '?' | ',', c] if a.is_lowercase() && b.is_lowercase() && c.is_uppercase());

@@ -4,16 +4,16 @@ use assistant::by_rules::piece::Piece;
 use proptest::prelude::*;
 
 #[test]
-fn a_changelog_gives_its_newest_release_without_tickets_and_chores() {
+fn a_changelog_gives_its_newest_release_item_by_item() {
     let piece = Piece::read(
         "# Changelog\n## Unreleased\n- A secret plan for next year\n## [2.1.0] - 2030-01-07\n### Added\n\
          - Orders can be **exported** as\n  a spreadsheet ([#12](https://example.com/12))\n\
-         - Bump the parser to its latest version\n- Search finds misspelt names by @ada in https://example.com/13\n\
+         - Fix a typo\n- Search finds misspelt names\n\
          ## [2.0.0]\n- An old change that everybody knows\n",
     );
     assert_eq!(piece.version.as_deref(), Some("2.1.0"));
-    let points = Vec::from_iter(piece.points("en", 7).into_iter().map(|point| point.text));
-    assert_eq!(points, ["Orders can be exported as a spreadsheet\nSearch finds misspelt names"]);
+    let points = Vec::from_iter(piece.points(7).into_iter().map(|point| format!("{}: {}", point.heading, point.text)));
+    assert_eq!(points, ["Added: Orders can be exported as a spreadsheet (#12)", "Added: Search finds misspelt names"]);
     let patched = format!("# 2.1.1\n- Fix a crash\n# 2.1.0\n{}", "- Search finds misspelt names\n".repeat(10));
     assert_eq!(Piece::read(&patched).version.as_deref(), Some("2.1.0"));
     assert_eq!(Piece::read("# Guide\n## 1.1 Flour\nRye.\n## 1.2 Water\nWarm.").version, None);
@@ -46,12 +46,19 @@ fn times_of_day_stay_in_an_article() {
 }
 
 #[test]
-fn speech_with_fillers_makes_no_post() {
-    let clean = "Rye bread keeps for a whole week in a linen bag, because rye flour holds more water than wheat does.";
-    let filled = "Rye bread is, like, one of the things people basically never manage to slice well on its first day.";
-    let mut piece = Piece::spoken(&[filled.to_owned(), clean.to_owned()]);
-    piece.title = "Rye bread".to_owned();
-    assert_eq!(Vec::from_iter(piece.points("en", 3).into_iter().map(|point| point.text)), [clean]);
+fn passages_are_spread_over_the_piece_and_end_with_a_sentence() {
+    let first = |day: usize| {
+        format!(
+            "On day {day}, rye bread is still moist in its linen bag, because rye holds more water than wheat does."
+        )
+    };
+    let endless = "And it goes on and on ".repeat(15);
+    let texts = |text: &str| Vec::from_iter(Piece::read(text).points(3).into_iter().map(|point| point.text));
+    let days = String::from_iter((0..9).map(|day| format!("{} {endless}\n\nShare this\n\n", first(day))));
+    assert_eq!(texts(&days), [0, 3, 6].map(first));
+    let [a, b, c, d] = [0, 1, 2, 3].map(first);
+    assert_eq!(texts(&format!("# Bag\n{a}\n\n{b}\n# Box\n{c}\n# Tin\n{d}")), [0, 2, 3].map(first));
+    assert_eq!(texts(&format!("{a}\n\n{endless}\n\n{a}")), [a]);
 }
 
 proptest! {
@@ -60,7 +67,7 @@ proptest! {
     #[test]
     fn a_passage_is_the_pieces_own_words(text in "(Rye bread keeps well for a week in a bag of linen\\. |\n\n|\n# |\n- |0:1é|1\\.2 |[\\[\\]*`>]|\\PC){0,60}") {
         let piece = Piece::read(&text);
-        for point in piece.points("en", 3) {
+        for point in piece.points(3) {
             prop_assert!(point.text.lines().all(|line| piece.text.contains(line)));
         }
     }

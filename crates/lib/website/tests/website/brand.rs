@@ -12,6 +12,11 @@ fn drawn(file: &[u8]) -> Option<Picture> {
     Picture::new(&svg::to_png(file)?, 600, 600)
 }
 
+/// What a site without styles takes from this logo.
+fn colour_of(file: &[u8]) -> String {
+    colours::of_site(&[page("/", BODY)], &Manifest::default(), drawn(file).as_ref()).remove(0)
+}
+
 fn square(content: &str) -> Vec<u8> {
     format!("<?xml version='1.0'?><svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 10 10'>{content}</svg>").into()
 }
@@ -83,7 +88,7 @@ fn an_svg_is_drawn_with_its_styles_gradients_and_symbols() {
          <rect width='9' height='9' fill='#33a' clip-path='url(#c)'/>",
     ] {
         assert!(svg::is_svg(&square(content)));
-        assert_eq!(drawn(&square(content)).unwrap().main_colour(), Some([0xaa, 0x33, 0x33]), "{content}");
+        assert_eq!(colour_of(&square(content)), "#aa3333", "{content}");
     }
 }
 
@@ -104,7 +109,7 @@ fn a_logo_that_is_drawn_in_the_page_has_the_pages_colour() {
     let logos = logo::candidates(&page("/", html), &Business::default(), &Manifest::default());
     assert_eq!(logos.len(), 1);
     let file = svg::embedded(logos.first().unwrap().as_str()).unwrap();
-    assert_eq!(drawn(&file).unwrap().main_colour(), Some([0xaa, 0x33, 0x33]));
+    assert_eq!(colour_of(&file), "#aa3333");
 }
 
 #[test]

@@ -22,6 +22,7 @@ use engine_core::texts::texts;
 use jiff::ToSpan as _;
 
 use super::brief::of_fact;
+use super::own::OwnKind;
 use super::runs::{Cancellation, Run};
 use super::slots::{self, Place};
 use super::sources::language_of;
@@ -70,23 +71,17 @@ fn spread<T: Clone>(all: &[T], count: usize) -> Vec<T> {
 }
 
 /// A passage as a post that says what it is from. `title` may be empty.
-fn worded(Point { heading, text, is_list, .. }: Point, title: &str, language: &str) -> OwnWords {
-    let joined =
-        |parts: &[&str], gap: &str| Vec::from_iter(parts.iter().copied().filter(|part| !part.is_empty())).join(gap);
-    if is_list {
-        let title = joined(&[title, &heading], ": ");
-        let items = if text.contains('\n') { format!("• {}", text.replace('\n', "\n• ")) } else { text };
-        return OwnWords { text: joined(&[&title, &items], "\n\n"), title, ..OwnWords::default() };
-    }
+fn worded(Point { heading, text }: Point, title: &str, language: &str) -> OwnWords {
+    let joined = |above: &str, below: &str| format!("{above}\n\n{below}").trim().to_owned();
     let from = match Language::from_tag(language).filter(|_| !title.is_empty()) {
         Some(language) => texts(language).week_plan.piece_from(title),
         None => title.to_owned(),
     };
-    let short = joined(&[&heading, &text], "\n\n");
+    let short = joined(&heading, &text);
     // without a title, the first sentence is the card's headline
     let is_long = meaning::sentences(&text).first().is_some_and(|first| first.len() > HEADLINE_MAX);
     let title = if heading.is_empty() && is_long { title.to_owned() } else { heading };
-    OwnWords { text: joined(&[&short, &from], "\n\n"), short, title, ..OwnWords::default() }
+    OwnWords { kind: OwnKind::Passage, text: joined(&short, &from), short, title, ..OwnWords::default() }
 }
 
 impl Planner {
@@ -175,13 +170,13 @@ impl Planner {
         Ok(Some(stored))
     }
 
-    /// The passages that stand alone, each with its day.
+    /// Its passages, each with its day.
     #[boxed::boxed]
     async fn passages(&self, piece: Piece) -> Result<Vec<OwnWords>, ApiError> {
         let (topic, usual) = (self.piece_topic().ok_or(Reject::NotFound)?, self.language.clone());
         let mut passages: Vec<OwnWords> = blocking(move || {
             let language = language_of(&piece.text).unwrap_or(usual);
-            let points = piece.points(&language, Piece::posts_for(&piece.text));
+            let points = piece.points(Piece::posts_for(&piece.text));
             points.into_iter().map(|point| worded(point, &piece.title, &language)).collect()
         })
         .await?;

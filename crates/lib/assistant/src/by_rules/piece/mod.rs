@@ -1,4 +1,4 @@
-//! One long piece, such as an article, release notes or a transcript, and the passages of it that stand alone.
+//! One long piece, such as an article, release notes or a transcript, and its passages.
 
 mod markdown;
 mod points;
@@ -21,7 +21,6 @@ pub struct Piece {
     pub text: String,
     /// The release, if these are release notes.
     pub version: Option<String>,
-    is_spoken: bool,
 }
 
 impl Piece {
@@ -39,7 +38,7 @@ impl Piece {
 
     /// From the lines of subtitles.
     pub fn spoken(lines: &[String]) -> Self {
-        Self { text: speech::paragraphs(lines), is_spoken: true, ..Self::default() }
+        Self { text: speech::paragraphs(lines), ..Self::default() }
     }
 
     /// From a text that has its lines already. A page's `title` may end in its site's name.
@@ -67,7 +66,7 @@ impl Piece {
         let version = version(title).map(|(version, _)| version.to_owned());
         let is_bare = version.as_ref().is_some_and(|version| title.trim_start_matches(['[', 'v']).starts_with(version))
             && title.chars().filter(|letter| letter.is_alphabetic()).count() <= 1;
-        Self { title: if is_bare { "" } else { title }.to_owned(), text: text.to_owned(), version, is_spoken: false }
+        Self { title: if is_bare { "" } else { title }.to_owned(), text: text.to_owned(), version }
     }
 
     /// How many posts a piece of this length is good for.
