@@ -107,7 +107,7 @@ fn card_text(scene: &Scene) -> String {
 fn the_card_follows_a_price_that_was_changed_in_the_caption_and_confirmed() {
     let scene = Scene::bare();
     set_up(&scene.laptop, &["linkedin"]);
-    let card = json!({ "headline": "Seeded rye", "price": "£5.20" });
+    let card = json!({ "headline": "Worth the walk", "price": "£5.20" });
     let draft = paste(&scene, json!({ "format": "offer", "text": RYE, "support": [RYE], "card": card }));
     let retype = |text: &str| edit(&scene.laptop, &draft, text);
     // the facts can't tell what this price is for
@@ -119,6 +119,8 @@ fn the_card_follows_a_price_that_was_changed_in_the_caption_and_confirmed() {
     scene.ask("confirm_plan_warning", json!({ "post": draft["post"], "words": "£5.60", "confirmed": true }));
     assert!(card_text(&scene).contains("£5.60") && !card_text(&scene).contains("£5.20"));
     assert!(schedules(&scene));
+    assert_eq!(checks(&scene)["scheduled"][0]["warnings"][0]["confirmed"], true);
+    assert_eq!(scene.ask("get_week_schedule", json!({}))["scheduled"][0]["contradictions"], json!([]));
 }
 
 #[test]
@@ -143,12 +145,18 @@ fn a_post_that_agrees_with_its_quotation_is_held_only_by_news_and_shows_that_onc
         "save_fact",
         json!({ "persona": persona, "title": "Shop", "text": "A walnut loaf with honey costs £6.20." }),
     );
-    paste(&scene, json!({ "text": LOAF, "support": ["At the market it is yours for £6.80."] }));
+    let draft = paste(&scene, json!({ "text": LOAF, "support": ["At the market it is yours for £6.80."] }));
     assert!(warnings(&scene).is_empty() && schedules(&scene));
+    let is_true = || {
+        scene.ask("check_post_facts", json!({ "persona": persona, "text": LOAF, "post": draft["post"] }))["ok"] == true
+    };
+    let outdated = || list(&scene.ask("list_outdated_posts", json!({}))).len();
+    assert!(is_true() && outdated() == 0);
 
     let until = next_week() + jiff::Span::new().days(14);
     scene.ask("save_news", json!({ "text": "A walnut loaf with honey costs £7.40.", "until": until }));
     assert_eq!(checks(&scene)["scheduled"][0]["warnings"][0]["words"], "£6.80");
+    assert!(!is_true() && outdated() == 1);
 }
 
 #[test]

@@ -9,13 +9,10 @@ use contract::assistant::Problem;
 use contract::facts::{Contradiction, ContradictionKind};
 use contract::plan_warnings::{Cause, PlanWarning, Why};
 use domain::assist::Warning;
-use domain::document::Typed;
 use domain::document::draft_checks::Finding;
-use domain::document::fact::Fact;
-use domain::document::news::News;
 use domain::post::Content;
 use domain::shown::{self, FileTexts};
-use engine_assistant::facts::confirmed::settles;
+use engine_assistant::facts::confirmed::{Quotation, settles};
 use engine_assistant::facts::{fact_conflicts_on, without_news};
 use engine_core::engine::Engine;
 
@@ -40,9 +37,10 @@ impl Doubts {
         let statements = shown::statements(&entry.post.draft, files);
         let day = entry.time.local.date();
         let mut found = fact_conflicts_on(engine, entry.persona, &statements, day).await?;
-        if found.iter().any(|one| agrees_with_quotation(entry, one)) {
+        if !found.is_empty() {
             let facts = engine_assistant::facts::stored(engine, entry.persona).await?;
-            found.retain(|one| !agrees_with_quotation(entry, one) || outranks_quotation(entry, one, &facts));
+            let quotation = Quotation::new(&entry.proposal, entry.planned_at, &entry.post.draft);
+            found.retain(|one| !quotation.excuses(one, &facts));
         }
         let problems = without_news(engine, entry.persona, (&statements, day), entry.proposal.problems.clone()).await?;
         let draft = Current { entry, texts: Vec::from_iter(shown::texts(&entry.post.draft, files)) };
@@ -88,30 +86,6 @@ impl Doubts {
 
 pub(super) const fn contradiction_of(warning: &PlanWarning) -> Option<&Contradiction> {
     if let Why::Contradiction { contradiction } = &warning.why { Some(contradiction) } else { None }
-}
-
-/// Whether the post's own quotation has the words, and the checks found them in their place. The facts' index only guesses what a
-/// statement is about.
-fn agrees_with_quotation(entry: &Entry, found: &Contradiction) -> bool {
-    let proposal = &entry.proposal;
-    let is_proposed = !entry.is_edited()
-        || proposal.text.contains(&found.statement)
-        || !entry.post.draft.base.words().contains(&found.statement);
-    found.kind != ContradictionKind::Avoid
-        && found.change.is_none()
-        && is_proposed
-        && shows(&proposal.topic.source.text, &found.found)
-        && !proposal.problems.iter().filter_map(words_of).any(|words| overlap(words, &found.found))
-}
-
-/// News does, and so does a fact that was changed after the post was planned, or one that is all that is left.
-fn outranks_quotation(entry: &Entry, found: &Contradiction, facts: &[Typed<Fact>]) -> bool {
-    let is_older = |fact: &Typed<Fact>| {
-        fact.id == found.passage.fact && fact.updated_at <= entry.planned_at && News::of(&fact.text).is_none()
-    };
-    let mut lines = entry.proposal.topic.source.text.lines().filter(|line| shows(line, &found.found));
-    let is_given = |line: &str| facts.iter().any(|fact| fact.text.text.contains(line));
-    !facts.iter().any(is_older) || !lines.any(is_given)
 }
 
 /// The warning that a finding of a last look makes.

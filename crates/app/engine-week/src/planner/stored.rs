@@ -296,6 +296,8 @@ async fn with_posts(engine: &Engine, documents: Vec<Typed<PlannedDraft>>) -> Res
             let reserved = engine.document::<ReservedDraft>(ReservedDraft::id_of(entry.post.id)).await?;
             entry.reserved = reserved.map(|reserved| reserved.text);
             entry.is_renamed = is_renamed(engine, entry).await?;
+        }
+        if !entry.post.deleted && entry.post.status != PostStatus::Published {
             entry.notes = findings::notes(engine, entry.post.id).await?;
         }
     }
