@@ -143,6 +143,30 @@ fn cards_show_only_chosen_photos_and_a_repeat_changes_nothing() {
 }
 
 #[test]
+fn a_cards_alt_text_follows_a_last_looks_fix_and_keeps_the_writers_description() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["linkedin"]);
+    let loaf = add_photo(&scene, 1);
+    let brief = brief(&scene, next_week());
+    let post = json!({
+        "slot": brief["slots"][0]["local"], "format": "offer", "text": SOURCES[0], "support": [SOURCES[0]],
+        "card": { "headline": "Seeded rye", "price": "£4.20" }, "photo": number(&brief, &loaf), "alt": "A dark loaf",
+    });
+    paste(&scene, &json!({ "posts": [post] }));
+    let alt = || drafts(&scene.laptop)[0]["image"]["alt"].take();
+    assert_eq!(alt(), "Seeded rye. £4.20 – A dark loaf");
+
+    let request = scene.ask("get_second_reading", json!({}));
+    let id = request.as_str().unwrap().lines().find_map(|line| line.strip_prefix("## Post ")).unwrap();
+    let on_card = request.as_str().unwrap().lines().find_map(|line| line.strip_suffix(". Seeded rye £4.20"));
+    let number: usize = on_card.unwrap().parse().unwrap();
+    let wrong = json!({ "fault": "untrue", "sentence": number, "why": "It costs more.", "fix": "Seeded rye £5.20" });
+    let answer = json!({ "checked": [{ "id": id, "wrong": [wrong] }] });
+    scene.ask("import_second_reading", json!({ "text": answer.to_string() }));
+    assert_eq!(alt(), "Seeded rye. £5.20 – A dark loaf");
+}
+
+#[test]
 fn the_writers_alt_text_comes_before_the_librarys_and_goes_with_its_photo() {
     let scene = Scene::bare();
     set_up(&scene.laptop, &["linkedin"]);

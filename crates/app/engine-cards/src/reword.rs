@@ -1,17 +1,21 @@
 //! Changes the same words in a post's texts, alt texts, polls, cards, slides and Reels.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use contract::ApiError;
 use domain::id::PostId;
 use domain::image_cards::Slide;
 use domain::network::options::OptionValue;
-use domain::post::{Content, Draft};
+use domain::post::{Content, Draft, Image};
 use engine_core::dispatch::Call;
 
+use crate::change::is_generated;
+use crate::draw::described_alt_text;
 use crate::planned::Reason;
 use crate::recipe::Recipe;
 use crate::reel::{self, Wish};
 use crate::render::Destination;
-use crate::swap::{Shown, Swap};
+use crate::swap::{Shown, Swap, images};
 
 /// Gives a text's new wording.
 type Reword<'a> = &'a (dyn Fn(&str) -> String + Sync);
@@ -37,15 +41,22 @@ impl Reworded {
         let to = Destination::of(call, Some(post), &[]).await?;
         let cards = Shown::in_draft(&call.engine, &to.draft).await?;
         let mut swap = Swap::new(to);
+        let mut followed: BTreeSet<String> = BTreeSet::new();
         for old in &cards {
             let recipe = reworded_card(old, reword);
             if recipe.card.slides != old.recipe.card.slides {
+                let mut alts = BTreeMap::new();
+                for image in images(&swap.to.draft) {
+                    if let Some(alt) = followed_alt(image, old, &recipe, reword)? {
+                        alts.insert((image.media, image.alt.clone()), swap.shortened(&alt));
+                    }
+                }
                 for image in swap.images_mut() {
-                    let slide = old.recipe.card.alts.iter().position(|alt| *alt == image.alt);
-                    if let Some(alt) = slide.and_then(|slide| recipe.card.alts.get(slide)) {
+                    if let Some(alt) = alts.get(&(image.media, image.alt.clone())) {
                         image.alt.clone_from(alt);
                     }
                 }
+                followed.extend(alts.into_values());
                 swap.card(&call.for_persona(old.recipe.card.persona).await?, old, recipe).await?;
             }
         }
@@ -64,9 +75,11 @@ impl Reworded {
                 reword_content(content, reword);
             }
         }
+        // a fix may contain the words that it replaces
+        let reword_once = |text: &str| if followed.contains(text) { text.to_owned() } else { reword(text) };
         let Draft { base, targets, .. } = &mut swap.to.draft;
         for content in std::iter::once(base).chain(targets.iter_mut().filter_map(|target| target.variant.as_mut())) {
-            reword_content(content, reword);
+            reword_content(content, &reword_once);
         }
         Ok(Self { swap, wish })
     }
@@ -86,6 +99,20 @@ impl Reworded {
         }
         Ok(undo)
     }
+}
+
+/// The image's alt text for the `new` card. `None` if it shows no slide of the `old` one, or the user wrote its alt text.
+fn followed_alt(image: &Image, old: &Shown, new: &Recipe, reword: Reword<'_>) -> Result<Option<String>, ApiError> {
+    let card = &old.recipe.card;
+    let Some(picture) = old.pictures.iter().find(|picture| picture.media == image.media) else { return Ok(None) };
+    let index = picture.slide;
+    let Some((before, after)) = card.slides.get(index).zip(new.card.slides.get(index)) else { return Ok(None) };
+    let start = described_alt_text(before, "")?;
+    if let Some(description) = image.alt.strip_prefix(start.as_str()) {
+        return described_alt_text(after, &reword(description)).map(Some);
+    }
+    let is_its_own = card.alts.get(index).is_some_and(|alt| is_generated(&image.alt, alt));
+    Ok(new.card.alts.get(index).filter(|_| is_its_own).cloned())
 }
 
 /// A price that is struck through is meant to differ, and stays.
