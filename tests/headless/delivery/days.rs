@@ -109,6 +109,20 @@ fn a_move_is_questioned_only_if_it_would_make_the_words_wrong() {
 }
 
 #[test]
+fn a_move_into_a_posts_days_or_with_the_same_meaning_is_not_questioned() {
+    let laptop = Computer::at(MONDAY);
+    let account = ada::add_manual(&laptop, "linkedin", "bakery");
+    let post = scheduled(&laptop, &account, "We are closed Tuesday.", 17);
+    let is_asked = |days: i8| {
+        let shift = json!({ "posts": [post], "change": { "change": "shift", "days": days } });
+        ask(&laptop, "check_move", shift) != json!([])
+    };
+    assert_eq!([-6, -1, 1, 7].map(is_asked), [true, false, false, true]);
+    set_days(&laptop, &post, json!({ "from": "2027-01-11", "until": "2027-01-12" }));
+    assert!(!is_asked(-6));
+}
+
+#[test]
 fn news_that_says_tomorrow_late_at_night_stays_on_that_day() {
     let laptop = Computer::at("2027-01-04T22:40:00Z");
     let persona = set_up(&laptop, &["linkedin"]);

@@ -26,6 +26,8 @@ const QUOTED_MAX: usize = 3;
 pub(super) struct Named {
     true_on: Answer<Period>,
     words: Vec<String>,
+    /// Of each mention that can turn wrong.
+    meanings: Vec<Meaning>,
 }
 
 impl Named {
@@ -44,7 +46,8 @@ impl Named {
                 words.push(found.to_owned());
             }
         }
-        Self { true_on: reading.true_on(), words }
+        let meanings = reading.mentions().iter().filter(can_turn_wrong).map(|one| one.meaning.clone()).collect();
+        Self { true_on: reading.true_on(), words, meanings }
     }
 
     /// Reads its captions and the words on its pictures.
@@ -60,6 +63,22 @@ impl Named {
             Answer::These(period) => Days { from: period.from, until: period.until },
             Answer::None | Answer::Unclear(_) => Days::ALL,
         }
+    }
+
+    /// Whether this reading, as of `day`, is likely true on it, and means the same days as the `earlier` one.
+    fn means_the_same(&self, earlier: &Self, day: Date) -> bool {
+        let has_day = |period: &Period| Days { from: period.from, until: period.until }.contains(day);
+        let is_true = match &self.true_on {
+            Answer::These(period) => has_day(period),
+            Answer::Unclear(likely) => likely.iter().any(has_day),
+            Answer::None => false,
+        };
+        let is_known = |meaning: &Meaning| match meaning {
+            Meaning::Days(_) | Meaning::Habit => true,
+            Meaning::Unclear(choices) => !choices.is_empty(),
+            Meaning::Past => false,
+        };
+        is_true && !self.meanings.is_empty() && self.meanings == earlier.meanings && self.meanings.iter().all(is_known)
     }
 
     /// The days that the post can move to from `due` without a doubt about these words.
@@ -117,12 +136,17 @@ async fn check_move(call: &Call, command: CheckMove) -> Result<Vec<NamesDay>, Ap
             Some(time) => Some(time.local.date()),
             None => stored::find(engine, post.id).await?.map(|entry| entry.time.local.date()),
         };
-        let Some(from) = from else { continue };
+        // its words weren't written for a day outside its days, so a move into them can only help
+        let Some(from) = from.filter(|from| post.draft.days.contains(*from)) else { continue };
         // outside its days, the move itself is refused
         let to = new_day(&command.change, &post, from).filter(|to| *to != from && post.draft.days.contains(*to));
         let Some(to) = to else { continue };
         let named = Named::in_draft(engine, &post.draft, from).await?;
-        if !named.safe_days(engine, &post, from).await?.contains(to) {
+        if named.safe_days(engine, &post, from).await?.contains(to) {
+            continue;
+        }
+        let moved = Named::in_draft(engine, &post.draft, to).await?;
+        if !moved.means_the_same(&named, to) {
             found.push(NamesDay { post: post.id, title: post.draft.shown_title(), words: named.words, to });
         }
     }
