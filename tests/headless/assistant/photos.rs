@@ -308,8 +308,9 @@ fn the_same_photos_and_calendar_from_two_computers_exist_once() {
 fn a_pale_sharp_photo_is_kept_and_a_blurred_one_has_a_way_back_after_its_group_is_described() {
     let scene = Scene::bare();
     set_up(&scene.laptop, &["x"]);
-    let shade = |x: u32, y: u32| if (x as f32 - 300.0).hypot(y as f32 - 220.0) < 130.0 { 226 } else { 244 };
-    let plate = DynamicImage::from(image::RgbImage::from_fn(640, 480, |x, y| image::Rgb([shade(x, y); 3])));
+    let shade = |x: u32, y: u32| if (x as f32 - 600.0).hypot(y as f32 - 440.0) < 260.0 { 226 } else { 244 };
+    // larger than its preview, as a camera's photo is: at that size, compression itself would blur so faint an edge
+    let plate = DynamicImage::from(image::RgbImage::from_fn(1280, 960, |x, y| image::Rgb([shade(x, y); 3])));
     let taken = Some("2026:05:03 07:00:00");
     let files = [("a.jpg", camera_jpeg(&plate, taken)), ("b.jpg", camera_jpeg(&motif(400, 300, 2).blur(3.0), taken))];
     let (ids, _) = upload(&scene.laptop, &files);

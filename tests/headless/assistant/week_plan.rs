@@ -333,7 +333,13 @@ fn a_websites_passage_is_scheduled_only_after_a_person_has_kept_or_edited_it() {
     let waiting = list(&counted["held"]).iter().filter(|held| held["hold"] == "starting_point").count();
     assert_eq!((&counted["ready"], waiting), (&json!([]), 3), "{counted}");
 
-    edit(&scene.laptop, &week[1], "Come out on the river with us.");
+    // without the networks' own versions, which would still have the passage
+    let mut post = stored(&scene.laptop, &week[1]);
+    post["draft"]["base"]["parts"][0]["text"] = json!("Come out on the river with us.");
+    for target in post["draft"]["targets"].as_array_mut().unwrap() {
+        target["variant"] = Value::Null;
+    }
+    scene.ask("edit_draft", json!({ "post": week[1]["post"], "read": post["version"], "draft": post["draft"] }));
     assert_eq!(schedule(&scene.laptop, &passages())["scheduled"], json!([week[1]["post"]]));
     assert_eq!(keep_and_schedule(&scene.laptop, &passages()[..1])["scheduled"], json!([week[0]["post"]]));
 }
