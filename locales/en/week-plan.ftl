@@ -155,7 +155,7 @@ piece-link = Link for the posts (optional)
 piece-start = Make drafts
 # $drafts (String)
 piece-added = Added { $drafts }.
-piece-no-passage = No passage stands alone as it is. A chat or a model can write the posts.
+piece-no-passage = No passage has a fitting length. A chat or a model can write the posts.
 # $title (String)
 piece-chat = Have an AI chat write the posts about “{ $title }”
 displaced = Moved out of the week plan

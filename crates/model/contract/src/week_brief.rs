@@ -93,7 +93,7 @@ pub struct WeekImported {
 /// Turns an article, a file, release notes or a transcript into up to seven planned drafts, spread over two weeks.
 ///
 /// Give one of `url`, `data`, `text` and `video`. The piece is kept as a fact. A capable model writes the posts; without one,
-/// they are the passages that stand alone. A repeat adds nothing, and `cancel_draft_week` cancels it.
+/// they are its passages, as starting points. A repeat adds nothing, and `cancel_draft_week` cancels it.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct DraftPiece {
