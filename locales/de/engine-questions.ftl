@@ -16,5 +16,5 @@ news-is-instruction = Eine Anweisung wird nie veröffentlicht. Ändern Sie zuers
 news-which-days = Welche Tage sind gemeint?
 news-waits = Der Beitrag wartet auf Ihre Antwort: { $question }
 news-quotes-instruction = Er wiederholt Ihre Anweisung „{ $words }“, die nicht für Kunden gedacht ist.
-news-outdated = Hier steht noch „{ $words }“, obwohl Sie die Neuigkeit korrigiert haben.
+news-outdated = Hier steht noch „{ $words }“, obwohl Sie die Neuigkeit korrigiert oder entfernt haben.
 news-not-permitted = Die Notizen bleiben ungelesen, weil Ihre Rolle die Fakten dieser Persona nicht ändern darf.

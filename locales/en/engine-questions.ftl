@@ -23,5 +23,5 @@ news-waits = It waits for your answer: { $question }
 # $words (String)
 news-quotes-instruction = It repeats your instruction “{ $words }”, which isn’t meant for customers.
 # $words (String)
-news-outdated = It still says “{ $words }”, although you have corrected its news.
+news-outdated = It still says “{ $words }”, although you have corrected or removed its news.
 news-not-permitted = The notes stay unread, because your role can’t change this persona’s facts.

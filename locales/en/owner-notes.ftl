@@ -17,7 +17,7 @@ posted = Added a draft in your words.
 # $words (String)
 remove = Remove “{ $words }”
 removed = Removed.
-removed-post-stays = Removed. Its post stays, because it was edited, kept or scheduled.
+removed-post-stays = Removed. Its post stays, and waits for you as a draft unless it is published.
 offer = Offer
 closure = Closed
 event = Event

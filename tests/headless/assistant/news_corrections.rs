@@ -95,3 +95,51 @@ fn impossible_days_are_refused() {
         assert!(scene.laptop.call("correct_item", json!({ "item": item, "days": days })).is_err(), "{days}");
     }
 }
+
+fn warnings(scene: &Scene) -> Vec<Value> {
+    list(&scene.ask("list_plan_warnings", json!({}))["drafts"][0]["warnings"]).to_vec()
+}
+
+#[test]
+fn removing_an_item_stops_and_holds_its_scheduled_post_until_that_is_undone() {
+    let scene = midweek();
+    let (_, item) = offered(&scene);
+    let week = drafts(&scene.laptop);
+    schedule(&scene.laptop, &week);
+    let removed = scene.ask("delete_note", json!({ "id": item }));
+    assert_eq!(
+        json!([removed["remaining"], stored(&scene.laptop, &week[0])["status"]]),
+        json!([week[0]["post"], "draft"])
+    );
+    assert!(warnings(&scene)[0]["why"]["reason"].as_str().unwrap().contains("removed"));
+    assert_eq!(schedule(&scene.laptop, &drafts(&scene.laptop))["scheduled"], json!([]));
+    undo(&scene, &removed);
+    assert_eq!(stored(&scene.laptop, &week[0])["status"], "scheduled");
+}
+
+#[test]
+fn a_wrong_last_day_has_one_warning_until_it_is_true_again() {
+    let scene = midweek();
+    set_up(&scene.laptop, &["x"]);
+    let words = "plum slice £3.20 until Monday";
+    let asked = Asked::new(&scene.laptop, words);
+    let mut post = asked.post(0, "Until Monday, our plum slice is £3.20. Come by Monday!", words);
+    post["slot"] = json!(format!("{} 09:00", asked.day(2)));
+    let item = json!({ "note": asked.label, "words": words, "kind": "offer", "until": asked.day(5) });
+    let id = paste(&scene.laptop, &json!({ "items": [item], "posts": [post] }))["items"][0].take();
+    // the end of the usual week is no day to put into a post
+    scene.ask("correct_item", json!({ "item": id, "days": { "until": asked.day(6) } }));
+    assert_eq!(warnings(&scene).len(), 1, "{:?}", warnings(&scene));
+    scene.ask("correct_item", json!({ "item": id, "days": { "until": asked.day(5) } }));
+    assert_eq!(json!(warnings(&scene)), json!([]));
+}
+
+#[test]
+fn the_newest_change_is_the_correction_itself() {
+    let scene = midweek();
+    let (_, item) = offered(&scene);
+    schedule(&scene.laptop, &drafts(&scene.laptop));
+    let corrected = scene.ask("correct_item", json!({ "item": item, "text": OFFER.replace("3.20", "2.90") }));
+    let newest = scene.ask("list_changes", json!({}))["undo"][0].take();
+    assert_eq!(json!([newest["kind"], newest["undo"]]), json!(["edit_document", corrected["undo"][0]]));
+}

@@ -9,6 +9,7 @@ use super::Scene;
 use super::questions::midweek;
 use super::week_plan::{drafts, list, schedule, set_up};
 use crate::ada::{Program, ask};
+use crate::computer::Computer;
 use crate::teams::bakery;
 
 pub const OFFER: &str = "plum slice £3.20 for a while";
@@ -214,4 +215,51 @@ fn colleagues_share_notes_and_only_those_who_may_change_facts_store_their_items(
     ben.settles();
     assert_eq!(item(&ben, OFFER), item(&ada, OFFER));
     assert!(ben.call("correct_item", json!({ "item": item(&ben, OFFER)["id"], "kind": "news" })).is_err());
+}
+
+#[test]
+fn posting_as_typed_adds_no_reminder() {
+    let laptop = Computer::at("2027-01-04T08:00:00Z");
+    set_up(&laptop, &["x"]);
+    let note = ask(&laptop, "add_note", json!({ "text": "Our bread tasting is on 23 January." }));
+    ask(&laptop, "post_as_typed", json!({ "id": note["note"]["id"] }));
+    assert_eq!(drafts(&laptop).len(), 1);
+}
+
+#[test]
+fn plain_news_without_a_last_day_holds_for_the_year() {
+    let laptop = Computer::at("2027-01-04T08:00:00Z");
+    set_up(&laptop, &["x"]);
+    let gone = "no more spelt rolls, the mill stopped";
+    let asked = Asked::new(&laptop, &format!("{gone}. {OFFER}"));
+    let items = json!([
+        { "note": asked.label, "words": gone, "kind": "news" },
+        { "note": asked.label, "words": OFFER, "kind": "offer" },
+    ]);
+    paste(&laptop, &json!({ "items": items }));
+    assert_eq!(item(&laptop, gone)["days"], json!({ "until": "2028-01-04" }));
+    assert_eq!(item(&laptop, OFFER)["days"], json!({ "until": "2027-01-10" }));
+}
+
+#[test]
+fn a_closure_in_a_full_week_gets_an_extra_time_before_it_is_over() {
+    const CLOSED: &str = "closed tuesday too";
+    for (named, given) in [("2027-01-04 15:00", "2027-01-04T15:00:00"), ("2027-01-04 09:00", "2027-01-04T12:00:00")] {
+        let laptop = Computer::at("2027-01-04T08:00:00Z");
+        set_up(&laptop, &["x"]);
+        ask(&laptop, "draft_week", json!({}));
+        for draft in drafts(&laptop) {
+            ask(&laptop, "keep_planned_draft", json!({ "post": draft["post"], "kept": true }));
+        }
+        let asked = Asked::new(&laptop, CLOSED);
+        assert_eq!(asked.brief["slots"], json!([]));
+        assert!(asked.brief["text"].as_str().unwrap().contains("2027-01-04 12:00 (Monday), 2027-01-05 12:00"));
+
+        let mut post = asked.post(0, "We are closed on Tuesday too.", CLOSED);
+        post["slot"] = json!(named);
+        let closure = json!({ "note": asked.label, "words": CLOSED, "kind": "closure", "closed": ["2027-01-05"] });
+        let imported = paste(&laptop, &json!({ "items": [closure], "posts": [post] }));
+        let draft = drafts(&laptop).into_iter().find(|draft| draft["post"] == imported["added"][0]).unwrap();
+        assert_eq!(json!([draft["when"]["local"], draft["problems"]]), json!([given, []]));
+    }
 }

@@ -247,20 +247,21 @@ fn a_manual_post_that_is_due_is_held_too_and_a_correction_frees_it() {
 }
 
 #[test]
-fn only_a_closure_given_by_full_dates_holds() {
+fn a_closure_with_certain_days_holds_the_posts_that_name_them() {
     let (_folder, _, _, app) = start();
     let shop = Shop::new(&app, "Bakery");
     let dated = shop.schedule(&app, "Join us for brunch on 4 March from 9am.");
-    let vague = ["Join us for brunch on 7 March from 9am.", "Join us for brunch on 11 March from 9am."];
-    let vague = vague.map(|text| shop.schedule(&app, text));
+    let later = ["Join us for brunch on 7 March from 9am.", "Join us for brunch on 11 March from 9am."];
+    let later = later.map(|text| shop.schedule(&app, text));
     let news = |text: &str| ask(&app, "save_news", json!({ "persona": shop.persona, "text": text }));
-    assert!(held_by(&news("We are closed on Thursday.")).is_empty());
-    assert!(held_by(&news("We are closed on the 11th.")).is_empty());
+    assert!(held_by(&news("Closed after Friday.")).is_empty());
+    assert_eq!(held_by(&news("We are closed on Thursday.")), [&later[0]]);
+    assert_eq!(held_by(&news("We are closed on the 11th.")), [&later[1]]);
     let saved = news("We are closed on Monday 4 March.");
     assert_eq!(held_by(&saved), [&dated]);
     assert_eq!(ask(&app, "list_outdated_posts", json!({})).as_array().unwrap().len(), 3);
-    assert!(vague.iter().all(|post| status(&app, post) == "scheduled"));
     ask(&app, "delete_news", json!({ "news": saved["news"]["id"] }));
+    assert!(later.iter().all(|post| status(&app, post) == "held"));
     assert_eq!(status(&app, &dated), "scheduled");
 }
 

@@ -23,7 +23,7 @@ const WITHOUT_A_ROW: &[&str] = &[
     accept_proposal join_thread shorten_links reorder_instagram_grid render_card render_design next_design change_photo
     make_reel remove_reel delete_service_originals
     change_slide redraw_cards settle_merge settle_refused correct_outdated_post fix_plan_warning save_news delete_news add_account_to_drafts
-    correct_item delete_note post_as_typed
+    correct_item delete_note post_as_typed import_second_reading
     answer_reel_question",
     // It takes only a draft without accounts, which can't go out.
     "assign_persona",
@@ -50,7 +50,7 @@ const WITHOUT_A_ROW: &[&str] = &[
     // They list posts or figures, and neither offer to send one nor promise that it will go.
     "list_outdated_computers list_senders list_remote_warnings list_costs list_persona_summaries get_campaign_results get_upcoming list_posts find_posts
     find_posts_by_meaning get_calendar get_post find_repeats check_policies list_versions count_posts list_post_edits list_reposts
-    list_trash get_instagram_grid get_post_metrics get_collection check_first_comment list_series list_reply_bursts
+    list_posts_outside_days list_trash get_instagram_grid get_post_metrics get_collection check_first_comment list_series list_reply_bursts
     list_automation_runs get_automation_inbox list_replies list_recommendations get_approval get_conversation get_job_log",
 ];
 

@@ -376,8 +376,12 @@ impl Sentence {
             previous = before(previous);
         }
         let next = self.skip(end, &FILLERS);
-        unread(previous, &[Shift, Next, Last, AfterNext, Rest, End, Ago, Until, From, To])
-            || (unread(end, &[Shift]) && !self.is(end, &[Because, But, Not]))
+        // "closing early on Friday" doesn't close the day
+        let may_have_hour = matches!(group.days(), [only] if !only.is_long() && !only.is_weekend)
+            && !self.says(&[Closed, Closing, Not]);
+        let is_hour = |at: usize| may_have_hour && self.is(at, &[Hour]);
+        (unread(previous, &[Shift, Next, Last, AfterNext, Rest, End, Ago, Until, From, To]) && !is_hour(previous))
+            || (unread(end, &[Shift]) && !self.is(end, &[Because, But, Not]) && !is_hour(end))
             || unread(next, &[Next, Last, AfterNext, Ago])
             || is_unit(previous)
             || is_unit(next)

@@ -58,6 +58,8 @@ pub enum Word {
     Our,
     /// Changes the day beside it in a way that isn't read.
     Shift,
+    /// A `Shift` that leaves a single day as it is: "late tomorrow", but "late March".
+    Hour,
     /// The same for every day of its sentence.
     Except,
     Maybe,
@@ -103,7 +105,7 @@ pub enum Word {
 }
 
 #[rustfmt::skip]
-const CLASSES: [(&str, Word); 51] = [
+const CLASSES: [(&str, Word); 52] = [
     ("weekend", Word::Weekend), ("weak", Word::Weak), ("this", Word::This), ("coming", Word::Coming),
     ("next", Word::Next), ("after next", Word::AfterNext), ("last", Word::Last), ("from", Word::From),
     ("onward", Word::Onward), ("until", Word::Until), ("to", Word::To), ("between", Word::Between),
@@ -116,7 +118,7 @@ const CLASSES: [(&str, Word); 51] = [
     ("because", Word::Because), ("we", Word::We), ("verb", Word::Verb), ("place", Word::Place),
     ("part", Word::Part), ("time", Word::Time), ("day part", Word::DayPart), ("clock", Word::Clock),
     ("suffix", Word::Suffix), ("counted", Word::Counted), ("greeting", Word::Greeting), ("left", Word::Left),
-    ("occasion", Word::Occasion), ("plain", Word::Plain), ("but", Word::But),
+    ("occasion", Word::Occasion), ("plain", Word::Plain), ("but", Word::But), ("hour", Word::Hour),
 ];
 const UNITS: [Unit; 5] = [Unit::Day, Unit::Week, Unit::Fortnight, Unit::Month, Unit::Year];
 

@@ -214,7 +214,7 @@ fn ItemChip(props: &ItemProps) -> Html {
             <>
                 if let Some(closed) = t.item_closed(item, today) { <p class="sm">{ closed }</p> }
                 <div class="row wrap sm">
-                    <Button icon={Icon::Calendar} title={t.correct()} {disabled} onclick={edit.clone()}>{ t.item_days(item.days, item.kind, today) }</Button>
+                    <Button icon={Icon::Calendar} title={t.correct()} {disabled} onclick={edit.clone()}>{ t.item_period(item, today) }</Button>
                     <span class="note-kind">{ t.item_posts(item) }</span>
                     if props.may_change && item.posts == 0 && item.kind != ItemKind::Instruction { { buttons.post_as_typed() } }
                 </div>

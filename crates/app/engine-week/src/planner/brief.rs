@@ -139,6 +139,9 @@ impl Planner {
                 week.notes = unread_notes(engine, persona).await?;
             }
         }
+        if !week.notes.is_empty() {
+            week.extra_slots = self.urgent_slots(places).iter().map(|slot| slot.when.local).collect();
+        }
         for place in places {
             let idea = place.entry.as_ref().and_then(|entry| entry.proposal.topic.idea);
             let is_due = |source: &Source| self.piece.is_some() || (idea.is_some() && source.topic.idea == idea);

@@ -59,6 +59,8 @@ impl Planner {
             let items = store_items(&self.call, persona, &plan.items, &mut stored).await?;
             Arc::make_mut(&mut week).sources.extend(items.sources);
         }
+        let places = self.with_extra_places(places, &week, &plan.posts);
+        let places = places.as_slice();
         let first = check(week, Remarks::of(&plan), in_places(plan.posts, places)).await?;
         let failed = first.failures();
         let has_mostly_failed = 2 * failed.len() > first.placed.len();
@@ -75,6 +77,18 @@ impl Planner {
         let Ok(second) = read(answer).await else { return Ok(Some(first)) };
         let posts = corrected(&first, second.posts, places);
         check(first.week, first.remarks, posts).await.map(Some)
+    }
+
+    /// The `places`, and those of the week's extra slots that a post names, in order.
+    fn with_extra_places(&self, places: &[Place], week: &Week, posts: &[Post]) -> Vec<Place> {
+        let mut extra = self.urgent_slots(places);
+        extra.retain(|slot| {
+            week.extra_slots.contains(&slot.when.local) && posts.iter().any(|post| post.is_for(slot.when.local))
+        });
+        let mut all = places.to_vec();
+        all.extend(extra.into_iter().map(|slot| Place { slot, entry: None }));
+        all.sort_by_key(|place| place.slot.at);
+        all
     }
 }
 

@@ -8,7 +8,6 @@ use contract::program::Language;
 use domain::Reject;
 use domain::days::Days;
 use domain::document::audience::Audience;
-use domain::document::fact::Fact;
 use domain::document::field;
 use domain::document::news::{Item, Kind, News, Question, ReadBy};
 use domain::id::{DocumentId, PersonaId, PostId};
@@ -19,7 +18,7 @@ use engine_core::engine::Engine;
 use engine_core::errors::bad_field;
 use jiff::civil::Date;
 
-use super::news_correction::{correct, discard_untouched};
+use super::news_correction::{correct, remove};
 use super::news_items::{Changing, Stored, check_rights, fact_of, start_of, today};
 use super::news_reminder::{first_draft, is_reminder, lead_in, reminder, reminder_day};
 use super::stored::Entry;
@@ -110,14 +109,28 @@ pub(super) fn own_draft<'a>(posts: &'a [Entry], news: &News) -> Option<&'a Entry
     posts.iter().find(|entry| entry.own_words().is_some_and(|own| !is_reminder(&own.source.text, news)))
 }
 
-/// Drafts an item in its own words. Returns its first draft and the undo, newest first.
+/// Whether news about a later week gets a second draft.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Reminder {
+    Wanted,
+    Unwanted,
+}
+
+/// Drafts an item in its own words, and a reminder if it is given that one's language. Returns its first draft and the undo,
+/// newest first.
 #[boxed::boxed]
-pub(super) async fn draft(call: &Call, item: &Stored, language: &str) -> Result<(Option<PostId>, Vec<u64>), ApiError> {
+pub(super) async fn draft(
+    call: &Call,
+    item: &Stored,
+    reminder_language: Option<String>,
+) -> Result<(Option<PostId>, Vec<u64>), ApiError> {
     let engine = &*call.engine;
     let Stored { fact, persona, news } = item;
     let mut all = vec![first_draft(engine, fact.id, news, news.text.clone())];
-    let text = format!("{}{}", lead_in(Language::from_tag(language)), news.text);
-    all.extend(reminder_day(engine, news).map(|day| reminder(engine, fact.id, news, text, day)));
+    if let Some((language, day)) = reminder_language.zip(reminder_day(engine, news)) {
+        let text = format!("{}{}", lead_in(Language::from_tag(&language)), news.text);
+        all.push(reminder(engine, fact.id, news, text, day));
+    }
     let drafts = draft_own_words(call, *persona, all).await?;
     Ok((drafts.posts.first().copied(), drafts.undo))
 }
@@ -130,10 +143,11 @@ pub(super) async fn add(
     text: String,
     sent: Date,
     until: Option<Date>,
+    second_draft: Reminder,
 ) -> Result<Vec<NewsSaved>, ApiError> {
     let engine = &*call.engine;
     let reader = Reader::new(call, persona, &text).await?;
-    let language = reader.language.clone();
+    let reminder_language = (second_draft == Reminder::Wanted).then(|| reader.language.clone());
     let separate = move || {
         let parts = match until {
             Some(_) => vec![text.as_str()],
@@ -154,7 +168,7 @@ pub(super) async fn add(
         }
         let (fact, added) = engine.save_document(None, &fact_of(engine, persona, &news), None).await?;
         let item = Stored { fact, persona, news };
-        let (post, mut undo) = draft(call, &item, &language).await?;
+        let (post, mut undo) = draft(call, &item, reminder_language.clone()).await?;
         undo.extend(added);
         saved.push(NewsSaved { news: view(item.fact.id, item.news), post, undo });
     }
@@ -211,7 +225,7 @@ async fn save_news(call: &Call, command: SaveNews) -> Result<NewsSaved, ApiError
     check_rights(engine).await?;
     let typed = command.text.unwrap_or_default();
     let sent = day_sent(&typed, today(engine));
-    together(add(call, persona, checked_text(&typed)?, sent, command.until).await?)
+    together(add(call, persona, checked_text(&typed)?, sent, command.until, Reminder::Wanted).await?)
 }
 
 #[handler]
@@ -220,8 +234,6 @@ async fn delete_news(call: &Call, command: DeleteNews) -> Result<NewsDeleted, Ap
     let _alone = engine.state::<Changing>().0.lock().await;
     let old = Stored::read(engine, command.news).await?;
     check_rights(engine).await?;
-    let deleted = engine.delete_document::<Fact>(old.fact.id).await?.undo;
-    let (remaining, discarded) = discard_untouched(call, old.posts(engine).await?).await?;
-    let undo = discarded.into_iter().chain(deleted).collect();
-    Ok(NewsDeleted { remaining: remaining.first().map(|entry| entry.post.id), undo })
+    let (remaining, followed) = remove(call, &old).await?;
+    Ok(NewsDeleted { remaining: remaining.first().map(|entry| entry.post.id), undo: followed.undo })
 }

@@ -2,22 +2,23 @@
 
 use std::collections::BTreeSet;
 
-use assistant::items::Rewording;
+use assistant::items::{Rewording, restores};
 use assistant::news::Reading;
 use assistant::shortened;
+use assistant::week::recheck::overlap;
 use contract::ApiError;
 use contract::many::ChangePosts;
 use contract::week_plan::{DiscardPlannedDrafts, KeepPlannedDraft};
 use domain::days::Days;
-use domain::document::Write;
 use domain::document::draft_checks::Finding;
 use domain::document::fact::Fact;
 use domain::document::news::News;
 use domain::document::planned_draft::{Proposal, Topic};
+use domain::document::{Body as _, Write};
 use domain::id::{DocumentId, PostId};
 use domain::mutation::PostsChange;
 use domain::post::{Draft, PostStatus};
-use domain::{Mutation, shown};
+use domain::{Mutation, Reject, shown};
 use engine_cards::Reworded;
 use engine_core::dispatch::Call;
 use engine_core::engine::{History, Note};
@@ -48,7 +49,7 @@ impl Followed {
     }
 
     /// Makes a scheduled post a draft again.
-    pub(super) async fn stop(&mut self, call: &Call, post: PostId) -> Result<(), ApiError> {
+    async fn stop(&mut self, call: &Call, post: PostId) -> Result<(), ApiError> {
         match call.run(ChangePosts { posts: vec![post], change: PostsChange::Unschedule }).await {
             Ok(changed) => {
                 self.stopped.extend(changed.changed);
@@ -62,22 +63,40 @@ impl Followed {
     }
 }
 
-/// Returns the other posts, and the undo.
+/// Deletes an item and its untouched drafts. Returns its other posts, which wait for a person unless they are published.
 #[boxed::boxed]
-pub(super) async fn discard_untouched(call: &Call, posts: Vec<Entry>) -> Result<(Vec<Entry>, Option<u64>), ApiError> {
-    let (untouched, others): (Vec<Entry>, Vec<Entry>) = posts.into_iter().partition(Entry::is_untouched);
-    if untouched.is_empty() {
-        return Ok((others, None));
+pub(super) async fn remove(call: &Call, item: &Stored) -> Result<(Vec<Entry>, Followed), ApiError> {
+    let engine = &*call.engine;
+    let all = item.posts(engine).await?;
+    let (untouched, others): (Vec<Entry>, Vec<Entry>) = all.into_iter().partition(Entry::is_untouched);
+    let mut followed = Followed::default();
+    if !untouched.is_empty() {
+        let posts = untouched.iter().map(|entry| entry.post.id).collect();
+        followed.did(call.run(DiscardPlannedDrafts { posts }).await?.undo);
     }
-    let posts = untouched.iter().map(|entry| entry.post.id).collect();
-    Ok((others, call.run(DiscardPlannedDrafts { posts }).await?.undo))
+    for entry in &others {
+        if entry.post.status == PostStatus::Published {
+            continue;
+        }
+        if entry.post.schedule.is_some() {
+            followed.stop(call, entry.post.id).await?;
+        }
+        let caption = entry.post.draft.base.words();
+        let first_line = caption.lines().find(|line| line.contains(char::is_alphanumeric));
+        let outdated = Vec::from_iter(first_line.map(|line| Finding::Outdated { words: shortened(line, QUOTED_MAX) }));
+        followed.did(Findings::of(entry).add(engine, outdated).await?);
+    }
+    followed.did(engine.delete_document::<Fact>(item.fact.id).await?.undo);
+    Ok((others, followed))
 }
 
-/// Stores the `new` news in place of the `old`, and has its posts follow.
+/// Has the posts follow the `new` news, and then stores it in place of the `old`. So the newest change names the correction, and
+/// one that is interrupted can be repeated.
 #[boxed::boxed]
 pub(super) async fn correct(call: &Call, old: &Stored, new: &News) -> Result<Followed, ApiError> {
     let engine = &*call.engine;
     let item = old.fact.id;
+    let fact = fact_of(engine, old.persona, new).checked().map_err(|error| Reject::Field { error })?;
     let mut posts = old.posts(engine).await?;
     posts.retain(|entry| entry.post.status != PostStatus::Published);
     if old.fact.text.item.is_none() {
@@ -87,10 +106,9 @@ pub(super) async fn correct(call: &Call, old: &Stored, new: &News) -> Result<Fol
         let write = Mutation::WriteDocument(Write::edit(item, &with_item, None));
         engine.try_mutate(&write, Note { history: History::Unlisted, ..Note::default() }).await??;
     }
-    // without a base, because merging two computers' dates word by word would mix them
-    let (_, saved) = engine.save_document(Some(item), &fact_of(engine, old.persona, new), None).await?;
-    let mut followed = Followed { undo: Vec::from_iter(saved), ..Followed::default() };
-    let correction = Correction { call, item, old: &old.news, new, rewording: Rewording::new(&old.news, new) };
+    let mut followed = Followed::default();
+    let rewording = Rewording::new(&old.news, new);
+    let correction = Correction { call, item, old: &old.news, new, rewording };
     for entry in &posts {
         let result = if is_as_typed(entry) {
             correction.draft_again(entry, &mut followed).await
@@ -103,6 +121,9 @@ pub(super) async fn correct(call: &Call, old: &Stored, new: &News) -> Result<Fol
             other => other?,
         }
     }
+    // without a base, because merging two computers' dates word by word would mix them
+    let (_, saved) = engine.save_document(Some(item), &fact, None).await?;
+    followed.did(saved);
     followed.stopped.dedup();
     Ok(followed)
 }
@@ -243,7 +264,8 @@ impl Correction<'_> {
         Ok(())
     }
 
-    /// Gives the post's present proposal the findings that are `carried` over, and one for each of the `outdated` words.
+    /// Gives the post's present proposal the findings that are `carried` over, and one for each mistake among the `outdated`
+    /// words. Words that are true again lose theirs.
     async fn note(
         &self,
         post: PostId,
@@ -253,8 +275,22 @@ impl Correction<'_> {
     ) -> Result<(), ApiError> {
         let engine = &*self.call.engine;
         let Some(entry) = stored::find(engine, post).await? else { return Ok(()) };
-        carried.extend(outdated.iter().map(|words| Finding::Outdated { words: words.clone() }));
-        followed.did(Findings::of(&entry).add(engine, carried).await?);
+        let day = entry.post.schedule.as_ref().unwrap_or(&entry.time).local.date();
+        let old = self.old;
+        let new = self.new;
+        let is_true_again =
+            |finding: &Finding| matches!(finding, Finding::Outdated { words } if restores(old, new, words, day));
+        carried.extend(entry.findings().cloned());
+        carried.retain(|finding| !is_true_again(finding));
+        // "Wednesday" stands for "until Wednesday" too
+        let mut shortest_first = Vec::from_iter(outdated);
+        shortest_first.sort_by_key(|words| words.len());
+        for words in shortest_first {
+            if !carried.iter().any(|one| matches!(one, Finding::Outdated { words: known } if overlap(known, words))) {
+                carried.push(Finding::Outdated { words: words.clone() });
+            }
+        }
+        followed.did(Findings::of(&entry).change(engine, is_true_again, carried).await?);
         Ok(())
     }
 }

@@ -95,7 +95,8 @@ pub(super) fn start_of(news: &News) -> Option<Date> {
 pub(super) fn fact_of(engine: &Engine, persona: PersonaId, news: &News) -> Fact {
     let t = engine.texts().questions;
     let spelled = |day: Date| engine.texts().reports.full_day(day);
-    let title = match (start_of(news), news.item.days.until) {
+    let latest = domain::document::news::Item::latest_end(news.item.written);
+    let title = match (start_of(news), news.item.days.until.filter(|until| *until < latest)) {
         _ if news.item.kind == Kind::Review => t.news_review().to_owned(),
         (Some(start), _) => t.news_fact_from(&spelled(start)),
         (None, Some(until)) => t.news_fact(&spelled(until)),

@@ -9,7 +9,6 @@ use contract::news::{
 use contract::week_plan::KeepPlannedDraft;
 use domain::Reject;
 use domain::days::Days;
-use domain::document::fact::Fact;
 use domain::document::instruction::Instruction;
 use domain::document::news::{Item, Kind, News, ReadBy};
 use domain::document::owner_note::OwnerNote;
@@ -22,11 +21,11 @@ use engine_core::errors::{bad_field, storage};
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 
-use super::news::{self, Reader, checked_text, own_draft};
-use super::news_correction::{Followed, correct, discard_untouched};
+use super::news::{self, Reader, Reminder, checked_text, own_draft};
+use super::news_correction::{Followed, correct, remove};
 use super::news_items::{Changing, Stored, check_rights, documents, fact_of, instruction_view, instructions, today};
 use super::persona_of;
-use super::stored::{self, Entry};
+use super::stored;
 use crate::questions::reply_chat::day_sent;
 
 fn open_note(note: &Typed<OwnerNote>) -> OpenNote {
@@ -174,16 +173,8 @@ async fn withdraw(call: &Call, old: Stored, command: &CorrectItem) -> Result<Ite
         is_corrected: true,
     };
     let (saved, added) = engine.save_document(None, &instruction, None).await?;
-    let deleted = engine.delete_document::<Fact>(old.fact.id).await?.undo;
-    let (remaining, discarded) = discard_untouched(call, old.posts(engine).await?).await?;
-    let mut followed =
-        Followed { undo: [discarded, deleted, added].into_iter().flatten().collect(), ..Followed::default() };
-    for Entry { post, .. } in remaining {
-        if post.schedule.is_some() && post.status != PostStatus::Published {
-            followed.stop(call, post.id).await?;
-        }
-    }
-    let Followed { corrected, stopped, undo } = followed;
+    let (_, Followed { corrected, stopped, mut undo }) = remove(call, &old).await?;
+    undo.extend(added);
     Ok(ItemCorrected { item: instruction_view(saved.id, old.persona, saved.text), corrected, stopped, undo })
 }
 
@@ -248,7 +239,8 @@ async fn delete_note(call: &Call, DeleteNote { id }: DeleteNote) -> Result<NewsD
 async fn post_note(call: &Call, note: Typed<OwnerNote>) -> Result<Vec<NewsSaved>, ApiError> {
     let persona = persona_of(call, note.text.persona).await?;
     let words = note.text.open_words();
-    let mut pieces = news::add(call, persona, checked_text(words)?, day_sent(words, note.text.written), None).await?;
+    let sent = day_sent(words, note.text.written);
+    let mut pieces = news::add(call, persona, checked_text(words)?, sent, None, Reminder::Unwanted).await?;
     let deleted = call.engine.delete_document::<OwnerNote>(note.id).await?.undo;
     if let Some(last) = pieces.last_mut() {
         last.undo.splice(0..0, deleted);
@@ -264,7 +256,7 @@ async fn post_item(call: &Call, item: Stored) -> Result<NewsSaved, ApiError> {
     posts.retain(|entry| entry.proposal.model.is_empty() && entry.post.status != PostStatus::Published);
     let (post, undo) = match own_draft(&posts, &item.news) {
         Some(entry) => (Some(entry.post.id), Vec::new()),
-        None => news::draft(call, &item, &Reader::new(call, item.persona, &item.news.text).await?.language).await?,
+        None => news::draft(call, &item, None).await?,
     };
     Ok(NewsSaved { news: news::view(item.fact.id, item.news), post, undo })
 }

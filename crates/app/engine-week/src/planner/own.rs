@@ -268,7 +268,7 @@ impl Planner {
         };
         let first = day.or(own.days.from).map_or(today, |first| first.max(today));
         let slot = at.map(|at| free.remove(at)).or_else(|| self.extra_slot(first, taken));
-        slot.filter(is_in_time).or_else(|| self.soonest_slot(own.days, taken))
+        slot.filter(is_in_time).or_else(|| self.soonest_slot(days, taken))
     }
 
     /// A short text stands whole below its title, and a longer one with its first sentence. An answer is larger than its lead-in.

@@ -154,6 +154,27 @@ impl Planner {
         slots.flatten().find(|slot| self.is_vacant(slot.at, taken))
     }
 
+    /// An extra time on each of the next two days, unless that day has one of the `places`.
+    pub(super) fn urgent_slots(&self, places: &[Place]) -> Vec<Slot> {
+        let first = self.extra_slot(self.first_day(), &[]);
+        let second = first.as_ref().and_then(|first| self.extra_slot(first.day().tomorrow().ok()?, &[]));
+        let is_needed = |slot: &Slot| places.iter().all(|place| place.slot.day() != slot.day());
+        first.into_iter().chain(second).filter(is_needed).collect()
+    }
+
+    /// `None` if that time is too soon, or has a post.
+    pub(super) fn vacant_slot(&self, day: Date, time: Time, taken: &[Timestamp]) -> Option<Slot> {
+        Slot::on(day, time, &self.zone_name()).filter(|slot| self.is_vacant(slot.at, taken))
+    }
+
+    /// A time outside the queues within `days`, on the `wanted` day if it can be.
+    pub(super) fn slot_within(&self, days: Days, wanted: Option<Date>, taken: &[Timestamp]) -> Option<Slot> {
+        let is_in_time = |slot: &Slot| days.contains(slot.day());
+        let mut starts = wanted.into_iter().chain([self.first_day()]);
+        let usual = starts.find_map(|day| self.extra_slot(day, taken).filter(is_in_time));
+        usual.or_else(|| self.soonest_slot(days, taken).filter(is_in_time))
+    }
+
     /// The next full hour that has no post, for what can't wait. Late on the last of its `days`, a quarter of an hour will do.
     pub(super) fn soonest_slot(&self, days: Days, taken: &[Timestamp]) -> Option<Slot> {
         let zone = self.zone_name();

@@ -11,26 +11,41 @@ use jiff::ToSpan as _;
 use jiff::civil::Date;
 
 pub use self::read::{ReadItem, ReadNote, has_words, read};
-pub use self::rewording::Rewording;
+pub use self::rewording::{Rewording, restores};
 use crate::news;
 
 /// A shorter part of an instruction may be a topic that the owner asked for.
 const CLAUSE_WORDS_MIN: usize = 4;
 
-/// The last day of an item that was given none: a week from its start. A weekly closure, or a price or a time with only a start,
-/// holds for the year. A review has none.
+/// The end of the week that begins with `first`.
+pub(crate) fn week_end(first: Date) -> Date {
+    first.saturating_add(6.days())
+}
+
+fn first_day(item: &Item) -> Date {
+    item.days.from.map_or(item.written, |from| from.max(item.written))
+}
+
+/// Whether it may have got this last day only for lack of one.
+pub(crate) fn is_usual_end(item: &Item, until: Date) -> bool {
+    until == week_end(first_day(item)) || until >= Item::latest_end(item.written)
+}
+
+/// The last day of an item that was given none: a week from its start. Plain news, a weekly closure, or a price or a time with
+/// only a start holds for the year, or the fact that it replaces would be back. A review has none.
 pub fn usual_end(text: &str, item: &Item) -> Option<Date> {
     let has_value = || {
         let values = meaning::values(text, None);
         values.iter().any(|found| matches!(found.value.kind(), meaning::Kind::Money | meaning::Kind::Time))
     };
     let latest = Item::latest_end(item.written);
-    let first = item.days.from.map_or(item.written, |from| from.max(item.written));
+    let first = first_day(item);
     match item.kind {
         Kind::Review => None,
         _ if !item.weekly.is_empty() => Some(latest),
-        Kind::Offer | Kind::Closure | Kind::News if item.days.from.is_some() && has_value() => Some(latest.max(first)),
-        _ => Some(first.saturating_add(6.days())),
+        Kind::News => Some(latest.max(first)),
+        Kind::Offer | Kind::Closure if item.days.from.is_some() && has_value() => Some(latest.max(first)),
+        _ => Some(week_end(first)),
     }
 }
 

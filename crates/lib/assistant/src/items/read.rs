@@ -10,7 +10,7 @@ use jiff::ToSpan as _;
 use jiff::civil::Date;
 use meaning::Value;
 
-use super::{each_day, span, usual_end};
+use super::{each_day, span, usual_end, week_end};
 use crate::week::notes::{Answered, Note};
 use crate::words::{shortened, visible};
 
@@ -192,9 +192,9 @@ fn for_customers(
         choices.truncate(Item::CHOICES_MAX);
         item.question = Some(Question { text, choices });
     }
-    // a thank-you for last Saturday is news now
+    // a thank-you for last Saturday is news for this week
     if item.days.is_over(written) {
-        item.days = Days::ALL;
+        item.days = Days { from: None, until: item.question.is_none().then(|| week_end(written)) };
     }
     if item.question.is_none() {
         if let Answer::These(Period { from, until }) = reading.period() {

@@ -9,7 +9,7 @@ use facts::values::{follows, read};
 use jiff::civil::Date;
 use meaning::{Fact, Kind, Value};
 
-use super::{span, usual_end};
+use super::{is_usual_end, span};
 
 /// Replaces the owner's sentences, and the prices, times and days that a correction changed. Where the new value isn't certain,
 /// the old one stays and is [outdated](Self::outdated_in). Applying it twice changes no more than once.
@@ -63,7 +63,7 @@ fn told_days(news: &News) -> Days {
         return span(&news.item.closed);
     }
     let is_named = |until: Date| read(&news.text, None).iter().any(|found| names(&found.value, until));
-    let is_told = |until: &Date| Some(*until) != usual_end(&news.text, &news.item) || is_named(*until);
+    let is_told = |until: &Date| !is_usual_end(&news.item, *until) || is_named(*until);
     Days { until: news.item.days.until.filter(is_told), ..news.item.days }
 }
 
@@ -163,6 +163,15 @@ fn respelled(words: &str, value: &Value, old: Date, new: Date) -> Option<String>
         Some(rest) => format!("{before}{}{}{rest}", new.day(), ending(new)),
         None => format!("{before}{}{after}", new.day()),
     })
+}
+
+/// Whether the `words` of a post for this `day` are true of the `new` news, and weren't of the `old`.
+pub fn restores(old: &News, new: &News, words: &str, day: Date) -> bool {
+    let back = Rewording::new(new, old);
+    let days = Rewording::new(old, new).days;
+    // a week later, "this Wednesday" is still wrong
+    let means_other_days = relative_days(words, day).iter().any(|(_, ends)| ends.is_disjoint(&days));
+    !means_other_days && (back.applied_to(words) != words || !back.outdated_in(words, day).is_empty())
 }
 
 impl Rewording {

@@ -11,16 +11,12 @@ use meaning::Span;
 
 use super::spoken::Spoken;
 use super::{Reading, STATEMENT_WORDS_MIN, stems};
+use crate::items::week_end;
 
 /// Periods that are no further apart belong together, as a closure until Friday and the reopening on Monday do.
 const NEAR_DAYS: i32 = 3;
 /// Telling words of a line that has a subject of its own.
 const LINE_WORDS_MIN: usize = 3;
-
-/// News that names no last day holds for a week.
-pub(super) fn usual_end(first: Date) -> Date {
-    first.saturating_add(6.days())
-}
 
 const fn days_of(Period { from, until }: Period) -> Days {
     Days { from, until }
@@ -72,20 +68,34 @@ pub fn read(text: &str, language: Option<&str>, business: &str, written: Date) -
 /// time or weekly closure stays, or the old one would be back.
 fn last_day(spoken: &Spoken<'_>, named: Days, item: &Item) -> Date {
     let values = spoken.values();
-    let usual = usual_end(item.written);
+    let usual = week_end(item.written);
     let Some(until) = named.until else {
         let changes =
             values.iter().any(|found| matches!(found.value.kind(), meaning::Kind::Money | meaning::Kind::Time));
         let is_lasting = !item.weekly.is_empty() || (changes && named.from.is_some());
         let first = named.from.map_or(item.written, |from| from.max(item.written));
-        return if is_lasting { Item::latest_end(item.written) } else { usual_end(first) };
+        return if is_lasting { Item::latest_end(item.written) } else { week_end(first) };
     };
     // a closure's days aren't those of the deal beside it
     let is_undated_price = |found: &meaning::Fact| {
         matches!(found.value.kind(), meaning::Kind::Money | meaning::Kind::Percent)
             && spoken.about(&found.span).is_none_or(|about| about.until.is_some_and(|day| item.closed.contains(&day)))
     };
-    if item.kind == Kind::Closure && values.iter().any(is_undated_price) { until.max(usual) } else { until }
+    if item.kind != Kind::Closure {
+        return deadline(spoken, &values).map_or(until, |deadline| deadline.min(until));
+    }
+    if values.iter().any(is_undated_price) { until.max(usual) } else { until }
+}
+
+/// The last day on which a text's only price can be had, as in "£190 for stays in April, book by 9 March". `None` if another
+/// sentence names days too.
+fn deadline(spoken: &Spoken<'_>, values: &[meaning::Fact]) -> Option<Date> {
+    let mut prices =
+        values.iter().filter(|found| matches!(found.value.kind(), meaning::Kind::Money | meaning::Kind::Percent));
+    let price = prices.next().filter(|_| prices.next().is_none())?;
+    let has_all_days = spoken.mentions_in(spoken.sentence(&price.span)).count() == spoken.days.mentions().len();
+    let ends = spoken.periods().filter(|period| period.from.is_none()).filter_map(|period| period.until);
+    ends.max().filter(|_| has_all_days)
 }
 
 /// As [`News::of`]. Version 0.6 stored only the last day, so its news gets its start and closed days here, or a question.

@@ -22,6 +22,7 @@ use meaning::{Fact, Span};
 pub use self::by_rules::{of, pieces, read};
 pub use self::conflicts::Conflict;
 use self::spoken::Spoken;
+use crate::items::is_usual_end;
 use crate::week::{Post, Source, Week};
 
 /// A sentence with fewer telling words, such as "Sorry!", says nothing of its own.
@@ -129,7 +130,7 @@ impl Reading {
 
     /// One line for each thing that is known of its days. The week that news without a day holds is none of them.
     fn spelled_days(&self) -> String {
-        let Item { kind, written, days, closed, weekly, question, .. } = self.item();
+        let Item { kind, days, closed, weekly, question, .. } = self.item();
         let mut text = String::new();
         if question.is_some() {
             return "\n(Its days are uncertain until the owner has answered a question.)".to_owned();
@@ -147,13 +148,11 @@ impl Reading {
         for (first, last) in runs.into_iter().take(RUNS_MAX) {
             let _ = write!(text, "\n(Closed: {})", run(first, last));
         }
-        let is_default = |until: Date| {
-            until == by_rules::usual_end(days.from.unwrap_or(*written)) || until == Item::latest_end(*written)
-        };
         let is_named = |until: Date| {
             self.mentions.iter().any(|one| spoken::period(one).is_some_and(|own| own.until == Some(until)))
         };
-        let when = match (days.from, days.until.filter(|until| is_named(*until) || !is_default(*until))) {
+        let when = match (days.from, days.until.filter(|until| is_named(*until) || !is_usual_end(self.item(), *until)))
+        {
             _ if *kind == Kind::Closure && weekly.is_empty() && !closed.is_empty() => return text,
             (Some(from), Some(until)) => run(from, until),
             (Some(from), None) => format!("from {}", spelled(from)),

@@ -60,6 +60,8 @@ pub struct Week {
     pub instructions: Vec<Instruction>,
     pub photos: Vec<Photo>,
     pub slots: Vec<Slot>,
+    /// Times that stay empty unless a note has something that can't wait.
+    pub extra_slots: Vec<DateTime>,
     /// Topics that were posted, planned or discarded lately.
     pub used: Vec<Topic>,
     /// The topics that have a post, each with its day.
@@ -91,6 +93,7 @@ impl Week {
             instructions: Vec::new(),
             photos: Vec::new(),
             slots: Vec::new(),
+            extra_slots: Vec::new(),
             used: Vec::new(),
             posted: Vec::new(),
             is_piece: false,

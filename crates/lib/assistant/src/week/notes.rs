@@ -44,6 +44,7 @@ are ambiguous or contradict the material, add `ask` (a question) and up to three
 `support`, with its note's id as `source`.";
 
 const NO_SLOTS: &str = "\nThere is no free slot, so give only `items`.";
+const EXTRA_SLOTS: &str = "\nExtra slots, only for items that customers must know of sooner than any listed slot: ";
 const INSTRUCTIONS: &str =
     "Follow these as far as they concern the posts' number, topics and style. Publish nothing of them.";
 
@@ -154,7 +155,13 @@ impl Week {
             Form::Full => REQUEST,
             Form::Short => SHORT_REQUEST,
         };
-        let request = format!("{request}{}", if self.slots.is_empty() { NO_SLOTS } else { "" });
+        let extra =
+            Vec::from_iter(self.extra_slots.iter().map(|local| local.strftime("%Y-%m-%d %H:%M (%A)").to_string()));
+        let request = if extra.is_empty() {
+            format!("{request}{}", if self.slots.is_empty() { NO_SLOTS } else { "" })
+        } else {
+            format!("{request}{EXTRA_SLOTS}{}.", extra.join(", "))
+        };
         let mut room = room.saturating_sub(length(&request));
         let mut listed = String::new();
         for note in &self.notes {

@@ -72,11 +72,13 @@ fn impossible_and_doubtful_days_become_a_question() {
 }
 
 #[test]
-fn right_days_are_kept_and_a_missing_last_day_is_a_week_away() {
+fn right_days_are_kept_and_a_missing_last_day_is_a_week_away_except_for_plain_news() {
     let closure = item("We are closed 18-22 March", json!({ "kind": "closure", "closed": ["2030-03-18/2030-03-22"] }));
     assert_eq!((closure.closed.len(), closure.days.until, closure.question), (5, Some(march(22)), None));
-    assert_eq!(item("Noor has joined us", json!({ "kind": "news" })).days.until, Some(march(12)));
-    assert_eq!(item("Noor joins us", json!({ "kind": "news", "from": "2030-03-18" })).days.until, Some(march(24)));
+    assert_eq!(item("Noor has joined us", json!({ "kind": "news" })).days.until, Some(date(2031, 3, 6)));
+    assert_eq!(item("Free buns", json!({ "kind": "offer" })).days.until, Some(march(12)));
+    assert_eq!(item("Thanks for coming", json!({ "kind": "news", "until": "2030-03-02" })).days.until, Some(march(12)));
+    assert_eq!(item("Tastings begin", json!({ "kind": "event", "from": "2030-03-18" })).days.until, Some(march(24)));
     assert_eq!(item("Best rye ever", json!({ "kind": "review", "until": "2030-03-18" })).days, Days::ALL);
 }
 

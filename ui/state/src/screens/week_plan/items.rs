@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use contract::news::{CorrectItem, ItemKind, ItemView, Question, ReadBy};
 use domain::days::Days;
+use domain::document::news::Item;
 use domain::queue::Day;
 use jiff::civil::Date;
 
@@ -35,6 +36,16 @@ impl OwnerNotesTexts {
             (None, Some(last)) => self.until_day(&name(last)),
             (Some(first), Some(last)) if first == last => name(first),
             (Some(first), Some(last)) => format!("{} – {}", name(first), name(last)),
+        }
+    }
+
+    /// Its days. An item that holds for as long as any can has no last day to show.
+    pub fn item_period(self, item: &ItemView, today: Date) -> String {
+        let is_lasting = item.days.until.is_some_and(|last| last >= Item::latest_end(item.written));
+        match item.days.from {
+            _ if !is_lasting => self.item_days(item.days, item.kind, today),
+            Some(first) if first > today => self.item_days(Days { until: None, ..item.days }, item.kind, today),
+            _ => self.from_now_on().to_owned(),
         }
     }
 
@@ -172,6 +183,16 @@ mod tests {
         assert_eq!(ItemForm::of(&item).correction(&item), Ok(CorrectItem { days: Some(item.days), ..unchanged }));
         let reversed = ItemForm { days: Days { from: Some(FRIDAY), until: Some(TODAY) }, ..ItemForm::of(&item) };
         assert_eq!(reversed.correction(&item), Err(Fault::DaysReversed));
+    }
+
+    #[test]
+    fn an_item_that_holds_for_the_year_shows_no_last_day() {
+        let t = english().owner_notes;
+        let until = Some(Item::latest_end(TODAY));
+        let lasting = |from| ItemView { kind: ItemKind::News, days: Days { from, until }, ..closure() };
+        assert_eq!(t.item_period(&lasting(None), TODAY), "From now on");
+        assert_eq!(t.item_period(&lasting(Some(FRIDAY)), TODAY), "From Fri 5 Mar");
+        assert_eq!(t.item_period(&closure(), TODAY), "Fri 5 Mar");
     }
 
     #[test]

@@ -5,16 +5,19 @@ use std::sync::Arc;
 use assistant::topics::Candidate;
 use assistant::week::assign::{Opening, Outcome, Takes, pasted};
 use assistant::week::pasted::polishes;
-use assistant::week::{Post, Week};
+use assistant::week::{Post, Source, Week};
 use contract::ApiError;
 use contract::week_brief::WeekImported;
+use domain::days::Days;
 use domain::job::{DAY_S, plus};
+use engine_assistant::facts::news::{CurrentNews, business_name};
 use engine_core::engine::Engine;
 use jiff::ToSpan as _;
 use jiff::civil::DateTime;
 
 use super::parse::Answer;
-use crate::planner::slots::Place;
+use crate::planner::news_items::{source_of, today};
+use crate::planner::slots::{self, Place};
 use crate::planner::stored::Entry;
 use crate::planner::{Planner, notes};
 
@@ -37,23 +40,26 @@ pub(in crate::planner) async fn assign(
     result: &mut WeekImported,
 ) -> Result<Assigned, ApiError> {
     let candidates = planner.candidates(planner.first_day()).await?;
-    let places = open_places(planner, answer, &candidates).await?;
-    let openings: Vec<Opening<'_>> = places.iter().map(|place| opening(planner, place)).collect();
+    let items = current_items(planner).await?;
+    let mut places = open_places(planner, answer, &candidates).await?;
+    let usual = places.clone();
+    let openings: Vec<Opening<'_>> = usual.iter().map(|place| opening(planner, place)).collect();
     let written: Vec<&str> = planner.history.iter().filter_map(written_text).collect();
 
     let (rewrites, offered): (Vec<Post>, Vec<Post>) =
         answer.plan.posts.iter().cloned().partition(|post| rewrites_own_words(post, &openings));
-    let outcomes = pasted(&offered, &openings, &written);
+    let mut outcomes = pasted(&offered, &openings, &written);
+    add_extra_places(planner, &offered, &items, &mut outcomes, &mut places).await?;
     report(&planner.call.engine, &offered, &outcomes, &places, result);
     result.notes.extend(rewrites.iter().map(|post| notes::rewrite(&planner.call.engine, post)));
 
     let mut posts = Vec::new();
     let mut replaced = Vec::new();
     let mut missing = Vec::new();
-    for (at, (place, opening)) in places.iter().zip(&openings).enumerate() {
+    for (at, place) in places.iter().enumerate() {
         let taker = outcomes.iter().position(|outcome| [Outcome::Placed(at), Outcome::Moved(at)].contains(outcome));
         // the drafts that stay must not be repeated, but those of the rules give way sooner or later
-        let is_by_rules = place.entry.is_some() && matches!(opening.takes, Takes::AnyPost);
+        let is_by_rules = place.entry.is_some() && matches!(opening(planner, place).takes, Takes::AnyPost);
         if taker.is_some() || is_by_rules {
             replaced.push(place.clone());
         }
@@ -63,8 +69,68 @@ pub(in crate::planner) async fn assign(
             missing.push(place.slot.when.local);
         }
     }
-    let week = Arc::new(planner.week(&replaced, candidates).await?.week);
-    Ok(Assigned { week, posts, missing })
+    posts.sort_by_key(|(place, _)| place.slot.at);
+    replaced.sort_by_key(|place| place.slot.at);
+    let mut week = planner.week(&replaced, candidates).await?.week;
+    // a post that comes too late for its item has still quoted it
+    for item in items {
+        if week.sources.iter().all(|known| known.topic != item.topic) {
+            week.sources.push(item);
+        }
+    }
+    Ok(Assigned { week: Arc::new(week), posts, missing })
+}
+
+/// The owner's items that aren't over today. A piece's plan has none.
+#[boxed::boxed]
+async fn current_items(planner: &Planner) -> Result<Vec<Source>, ApiError> {
+    let engine = &*planner.call.engine;
+    let Some(persona) = planner.call.persona().filter(|_| planner.piece.is_none()) else { return Ok(Vec::new()) };
+    let mut facts = engine_assistant::facts::stored(engine, persona).await?;
+    let business = business_name(engine, persona).await?;
+    Ok(CurrentNews::take(&mut facts, today(engine), &business).0.into_iter().map(source_of).collect())
+}
+
+/// A post about an item gets the time that it names even outside the queues. Otherwise it gets an extra time, rather than none
+/// or one after the item's last day.
+#[boxed::boxed]
+async fn add_extra_places(
+    planner: &Planner,
+    posts: &[Post],
+    items: &[Source],
+    outcomes: &mut [Outcome],
+    places: &mut Vec<Place>,
+) -> Result<(), ApiError> {
+    let last_day = |post: &Post| {
+        items.iter().filter(|item| post.quotes(&item.topic.source.text)).filter_map(|item| item.days.1).min()
+    };
+    let is_displaced = |outcome: Outcome| matches!(outcome, Outcome::Moved(_) | Outcome::NoRoom);
+    if !posts.iter().zip(outcomes.iter()).any(|(post, outcome)| is_displaced(*outcome) && last_day(post).is_some()) {
+        return Ok(());
+    }
+    // the plan's week may start after the item is over
+    let start = slots::week(&planner.call.engine, None)?.start;
+    let accounts = planner.account_ids();
+    let from_now = Planner::new(&planner.call, planner.call.persona(), &accounts, start).await?;
+    for (post, outcome) in posts.iter().zip(outcomes.iter_mut()) {
+        let days = Days { from: None, until: last_day(post) };
+        if days.is_all() || !is_displaced(*outcome) {
+            continue;
+        }
+        let taken = Vec::from_iter(places.iter().map(|place| place.slot.at));
+        let wanted = post.day.filter(|day| days.contains(*day));
+        let is_in_time = |place: &Place| days.contains(place.slot.day());
+        let (slot, next) = match wanted.zip(post.time).and_then(|(day, time)| from_now.vacant_slot(day, time, &taken)) {
+            Some(named) => (Some(named), Outcome::Placed(places.len())),
+            None if matches!(*outcome, Outcome::Moved(at) if places.get(at).is_some_and(is_in_time)) => continue,
+            None => (from_now.slot_within(days, wanted, &taken), Outcome::Moved(places.len())),
+        };
+        if let Some(slot) = slot {
+            places.push(Place { slot, entry: None });
+            *outcome = next;
+        }
+    }
+    Ok(())
 }
 
 /// The free slots and the untouched drafts that the answer may fill, in the order of their times.
