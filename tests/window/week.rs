@@ -59,7 +59,7 @@ fn posts_are_shown_moved_and_begun_at_their_times() {
         window.call("schedule_post", &json!({ "post": written["post"], "read": written["version"], "when": when }));
         written["post"].as_str().unwrap().to_owned()
     };
-    let rye = post("Rye week starts on Monday", "2026-10-23T08:00:00", "Europe/London", json!([]));
+    let rye = post("Rye loaves are back again", "2026-10-23T08:00:00", "Europe/London", json!([]));
     let buns = post(
         "Cardamom buns are back",
         "2026-10-23T09:30:00",
