@@ -216,7 +216,8 @@ fn expired_news_stays_and_the_brief_does_not_list_unsent_posts_as_posted() {
     let scheduled = schedule(&laptop, &week)["scheduled"].take();
     let laptop = after_a_week_off(laptop);
     for post in list(&scheduled) {
-        ada::until_status(&laptop, post.as_str().unwrap(), "your_turn");
+        // nobody is asked to post what is over
+        ada::until_status(&laptop, post.as_str().unwrap(), if *post == news { "missed" } else { "your_turn" });
     }
     let found = missed(&laptop);
     assert_eq!(why_left(&found, news.as_str().unwrap()), "outdated");
