@@ -273,7 +273,9 @@ pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
 /// Whether the rest of the material has a name in its place, or often has one after the same word, as it has the business's town.
 fn stands_for_unquoted(pair: Pair<'_>, new: usize) -> bool {
     let text = pair.text;
-    let is_telling = text.is_understood() && !text.lexicon.capitalises_nouns;
+    // any kind of name may follow "the"
+    let is_telling =
+        text.is_understood() && !text.lexicon.capitalises_nouns && !text.has(new.wrapping_sub(1), Class::Article);
     let mut after_same_word = Vec::new();
     pair.material.iter().any(|source| {
         let follows = |old: usize| source.word(old.wrapping_sub(1)) == text.word(new.wrapping_sub(1));

@@ -189,7 +189,8 @@ fn fate(own: &Text<'_>, not: usize, other: &Text<'_>) -> Fate {
         let matches = if has_head {
             !(repeats_head && is_about_something_else())
         } else {
-            shared >= 2 && 2 * shared >= words.len()
+            // "alcohol-free" denies only the alcohol
+            !is_suffix(own, not) && shared >= 2 && 2 * shared >= words.len()
         };
         if !is_denied && matches && !is_question(other, range.start) {
             let at = range.clone().find(|at| other.is(*at, |token| token.stem == head)).unwrap_or(range.start);

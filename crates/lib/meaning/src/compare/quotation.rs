@@ -216,6 +216,9 @@ fn is_in_material(pair: Pair<'_>, new: &Found, rivals: &[&Row<'_>]) -> bool {
     if words.is_empty() || (rivals.is_empty() && new.value.kind() == Kind::Money) {
         words = text.keywords(0..sentence.end);
     }
+    // beside the name that a rival year belongs to, it isn't enough that another year's paragraph has a word of the post
+    let names_rival = |old: &&Row<'_>| words.iter().filter(|word| has_form(&old.words, word)).count() > 1;
+    let is_redated = is_year(new) && rivals.iter().any(names_rival);
     words.retain(|word| !rivals.iter().any(|old| has_form(&old.context, word)));
     let mut partners = Vec::from_iter(text.values_in(sentence).filter(|other| !other.weak && other.span != new.span));
     partners.retain(|partner| rivals.is_empty() || !is_in(partner, text, original));
@@ -234,6 +237,6 @@ fn is_in_material(pair: Pair<'_>, new: &Found, rivals: &[&Row<'_>]) -> bool {
         let has =
             |partner: &&Found| source.values_in(row.tokens.clone()).any(|old| is_same(&partner.value, &old.value));
         let is_plain = rivals.is_empty() && !is_common && (known.value.comparable(&new.value) || is_year(new));
-        is_plain || share_word(&words, &row.context) || partners.iter().any(has)
+        is_plain || share_word(&words, if is_redated { &row.words } else { &row.context }) || partners.iter().any(has)
     })
 }
