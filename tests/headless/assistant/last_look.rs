@@ -69,6 +69,16 @@ fn an_untouched_draft_is_fixed_and_one_undo_list_takes_that_back() {
 }
 
 #[test]
+fn a_fix_that_only_adds_to_its_sentence_settles_it() {
+    let scene = Scene::bare();
+    planned(&scene);
+    let answer =
+        answer(&scene)["text"].as_str().unwrap().replace("Our rye is dense.", "Joking aside: our rye is airy.");
+    let done = scene.ask("import_second_reading", json!({ "text": answer }));
+    assert_eq!(json!([shown(&scene)[0], done["doubtful"]]), json!(["Joking aside: our rye is airy", []]));
+}
+
+#[test]
 fn a_kept_draft_waits_with_the_fixes_on_offer() {
     let scene = Scene::bare();
     let [wrong, right] = planned(&scene);

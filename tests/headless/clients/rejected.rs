@@ -23,7 +23,7 @@ const WITHOUT_A_ROW: &[&str] = &[
     accept_proposal join_thread shorten_links reorder_instagram_grid render_card render_design next_design change_photo
     make_reel remove_reel delete_service_originals
     change_slide redraw_cards settle_merge settle_refused correct_outdated_post fix_plan_warning save_news delete_news add_account_to_drafts
-    correct_item delete_note post_as_typed import_second_reading
+    correct_item delete_note post_as_typed import_second_reading confirm_plan_warning
     answer_reel_question",
     // It takes only a draft without accounts, which can't go out.
     "assign_persona",

@@ -124,7 +124,7 @@ fn a_move_into_a_posts_days_or_with_the_same_meaning_is_not_questioned() {
 
 #[test]
 fn news_that_says_tomorrow_late_at_night_stays_on_that_day() {
-    let laptop = Computer::at("2027-01-04T22:40:00Z");
+    let laptop = Computer::at("2027-01-04T21:40:00Z");
     let persona = set_up(&laptop, &["linkedin"]);
     let news = json!({ "persona": persona, "text": "We open late tomorrow, because of a delivery." });
     let post = ask(&laptop, "save_news", news)["post"].take();

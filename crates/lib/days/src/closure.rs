@@ -194,11 +194,12 @@ impl Reading<'_> {
                     || self.add_to(&mut closure, &coming).is_none());
         }
         let is_empty = closure.days.is_empty() && closure.weekly.is_empty();
-        // "away from tomorrow, back on the 13th" tells of a closure in other words
-        let has_open_end =
-            |found: &Found| found.role == Role::Days && found.period().is_some_and(|days| days.until.is_none());
-        lacks_days |=
-            self.found.iter().any(|found| found.role == Role::Reopening) && self.found.iter().any(has_open_end);
+        // "away from tomorrow, back open on the 13th" tells of a closure in other words
+        let reopens = |clause: &Clause<'_>| {
+            !clause.found.is_empty()
+                && [Reopen, Open].iter().all(|word| clause.sentence.has(clause.tokens.clone(), &[*word]))
+        };
+        lacks_days |= self.found.len() > 1 && clauses.iter().any(reopens);
         if is_unclear || (lacks_days && is_empty) {
             if choices.is_empty() {
                 choices.extend(self.found.iter().flat_map(|found| found.choices(self.written)));

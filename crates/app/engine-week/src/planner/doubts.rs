@@ -198,6 +198,8 @@ impl Current<'_> {
             };
             let stands = match finding {
                 Finding::Picture { picture, .. } => pictures.contains(picture),
+                // a fix may only add to its sentence
+                Finding::Meaning { fix: Some(fix), .. } if shows(fix, &words) => self.shows(&words) && !self.shows(fix),
                 _ => self.shows(&words),
             };
             if stands && !warnings.iter().any(covers) {

@@ -148,7 +148,7 @@ pub fn pieces<'a>(text: &'a str, language: Option<&str>, business: &str, written
     found
 }
 
-/// Whether both are about separate days, and neither corrects the other.
+/// Whether both are about separate days, and neither corrects the other. What follows unclear days may be counted from them.
 fn are_unrelated(one: &Reading, other: &Reading) -> bool {
     let written = one.item().written;
     let ends = |reading: &Reading| {
@@ -159,7 +159,8 @@ fn are_unrelated(one: &Reading, other: &Reading) -> bool {
         one.0.max(other.0) <= one.1.min(other.1).saturating_add(NEAR_DAYS.days())
     };
     let others = ends(other);
-    !ends(one).iter().any(|period| others.iter().any(|other| are_near(period, other)))
+    one.item().question.is_none()
+        && !ends(one).iter().any(|period| others.iter().any(|other| are_near(period, other)))
         && one.conflicts(&other.news.text, written).is_empty()
         && other.conflicts(&one.news.text, written).is_empty()
 }
