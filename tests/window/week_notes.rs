@@ -69,7 +69,8 @@ fn a_note_below_the_week_is_no_post_until_it_is_chosen_and_its_chip_is_corrected
 
     window.find("//button[contains(@class, 'note-remove')]").click();
     shows(window, ".note-chip", 0);
-    focus_matches(window, "#plan-note-text");
+    window.press(&["z"]);
+    shows(window, ".note-chip", 1);
 }
 
 #[test]

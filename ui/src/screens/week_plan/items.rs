@@ -35,19 +35,19 @@ pub struct Props {
     pub may_change: bool,
     /// A writer is at work.
     pub is_reading: bool,
-    /// The id of what gets the focus when a chip or its button goes.
-    pub field: &'static str,
+    /// The id of what gets the focus when a chip or its button goes. It is no field, where Z wouldn't undo.
+    pub beside: &'static str,
 }
 
 /// Questions come first, then the notes, and then the other items.
 #[component]
 pub fn Chips(props: &Props) -> Html {
     let t = use_texts().owner_notes;
-    let Props { persona, may_change, is_reading, field, .. } = *props;
+    let Props { persona, may_change, is_reading, beside, .. } = *props;
     let NotesAndItems { notes, items } = &*props.told;
     let check = use_query_if((!items.is_empty()).then_some(CheckUpcomingPosts { limit: Some(OUTDATED_MAX) }));
     let check = check.data.unwrap_or_default();
-    let ondone = Callback::from(move |()| platform::focus_id(field));
+    let ondone = Callback::from(move |()| platform::focus_id(beside));
     let item_chip = |item: &ItemView| {
         let is_its = |post: &&OutdatedPost| post.contradictions.iter().any(|found| found.passage.fact == item.id);
         let contradicted: Vec<OutdatedPost> = check.outdated.iter().filter(is_its).cloned().collect();

@@ -120,7 +120,7 @@ pub fn WeekNews(props: &Props) -> Html {
     html! {
         <section id="plan-news" aria-label={t.title()}>
             <div class="unwritten-head"><h2>{ t.title() }</h2><span class="muted">{ texts.frame.optional() }</span></div>
-            <Chips persona={props.persona} told={told.data.clone().unwrap_or_default()} may_change={typed.may_change} is_reading={props.is_reading} field={FIELD} />
+            <Chips persona={props.persona} told={told.data.clone().unwrap_or_default()} may_change={typed.may_change} is_reading={props.is_reading} beside="plan-choose-photos" />
             if let Some(error) = &told.error { { refusal(error, texts) } }
             if typed.may_change { { note_box.field } }
             if typed.has_text() {
@@ -229,7 +229,7 @@ pub fn NotesPanel(props: &PanelProps) -> Html {
                         <p class="sm muted grow">{ hint }</p>
                         <IconButton id="plan-notes-fold" icon={Icon::Down} label={t.fold()} onclick={fold} />
                     </div>
-                    <Chips persona={props.persona} {told} may_change={typed.may_change} is_reading={props.is_running} field={PANEL_FIELD} />
+                    <Chips persona={props.persona} {told} may_change={typed.may_change} is_reading={props.is_running} beside={TOGGLE} />
                 </div>
                 if let Some(writer) = writer { <div class="notes-writer">{ writer }</div> }
             </section>

@@ -260,7 +260,9 @@ impl Correction<'_> {
             followed.did(entry.save(&self.call.engine, planned).await?);
         }
         followed.did(reworded.save(self.call).await?);
-        followed.stopped.extend(entry.post.schedule.is_some().then_some(entry.post.id));
+        // a correction that is taken back restores the words that were signed off
+        let now = self.call.engine.live_post(entry.post.id).await?;
+        followed.stopped.extend((now.schedule.is_some() && !now.is_signed()).then_some(now.id));
         Ok(())
     }
 
