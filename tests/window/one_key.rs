@@ -169,7 +169,7 @@ fn today_asks_about_saved_posts_and_says_when_to_open_sendoff_again() {
     schedule(window, &accounts[0], "Rye is back.", 30);
     schedule(window, &accounts[0], "Plum crumble, served warm.", 50);
     window.call("save_week", &json!({}));
-    schedule(window, &accounts[0], "We open late next week.", 10 * 24);
+    schedule(window, &accounts[0], "We open late in spring.", 100 * 24);
     change_settings(window, |settings| settings["language"] = json!("german"));
     window.show("#/accounts", ".account");
     window.button("Automatisch veröffentlichen").click();

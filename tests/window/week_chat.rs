@@ -37,16 +37,22 @@ pub fn copy_brief(window: &Window) -> String {
 pub fn answer(brief: &str, mut posts: Vec<Value>) -> String {
     let after = |start: &str| brief.rsplit_once(start).unwrap().1;
     let slots = after("## Slots").lines().filter_map(|line| line.strip_prefix("- ")?.split_once(" ("));
+    let mut items = Vec::new();
     for (post, (slot, _)) in posts.iter_mut().zip(slots) {
         let quotation = post["support"][0].as_str().unwrap();
         let before = brief.rsplit_once(quotation).unwrap_or_else(|| panic!("{quotation} isn't in {brief}")).0;
-        let source = (1..50).rev().find(|number| before.contains(&format!("S{number} ("))).unwrap();
-        (post["slot"], post["source"]) = (json!(slot), json!(format!("S{source}")));
+        match (1..50).rev().find(|number| before.contains(&format!("S{number} ("))) {
+            Some(source) => post["source"] = json!(format!("S{source}")),
+            // the owner's notes come before the sources
+            None => items.push(json!({ "words": quotation, "kind": "offer" })),
+        }
+        post["slot"] = json!(slot);
     }
     let code = after("\"plan\": \"").split('"').next().unwrap();
+    let items = Value::from(items);
     let posts = serde_json::to_string_pretty(&posts).unwrap();
     format!(
-        "Here’s your week!\n\n```json\n{{\"plan\": \"{code}\", \"writer\": \"Scripted\", \"posts\": {posts}}}\n```\n\nShall I change anything?"
+        "Here’s your week!\n\n```json\n{{\"plan\": \"{code}\", \"writer\": \"Scripted\", \"items\": {items}, \"posts\": {posts}}}\n```\n\nShall I change anything?"
     )
 }
 

@@ -21,6 +21,8 @@ const HOURS_CANDIDATES: usize = 100;
 const SENTENCE_CANDIDATES: usize = 3;
 /// With only a similar name, an amount that is further off is taken to belong to something else.
 const SIMILAR_AMOUNT: f64 = 0.6;
+/// A longer run of unknown words is a clause, not a name.
+const CLAUSE_WORDS_MIN: usize = 4;
 /// A word that more items have in their names, such as "pizza", names none of them.
 const SIMILAR_ITEMS_MAX: usize = 3;
 /// With fewer words in common, a sentence may be about something else.
@@ -220,6 +222,7 @@ impl Index {
             }
             (Fit::Same, _) => true,
             (Fit::Partial, amounts) => is_clear && amounts.is_none_or(is_similar),
+            (Fit::Weak, Some(amounts)) if subjects == 1 && is_similar(amounts) && describes(post, claim, fact) => true,
             // the item's name among unknown words may be a variety's, but not with the price of another row
             (Fit::Weak, _) => is_clear && found.named > 0 && !claim.subject.is_combined && is_anothers(),
             _ => false,
@@ -350,4 +353,25 @@ pub fn uses(text: &str, passage: &str) -> bool {
         })
     });
     (repeats_value && shared > 0) || (shared >= if values.is_empty() { 2 } else { 3 } && shared * 3 >= known.len())
+}
+
+/// Whether a price is that of the fact's item, with unknown words that describe it: "our relaxing massage".
+///
+/// No list can tell those from a variety's name. But a variety usually costs more, and is listed without an article: "Almond
+/// croissant €3.10".
+fn describes(post: &Post<'_>, claim: &Claim, fact: &Claim) -> bool {
+    let Some(item) = fact.subject.likely.first() else { return false };
+    let is_described = |name: &Name| {
+        let has_item = item.is_specific() && item.words().all(|word| name.contains(word) || !word.is_specific());
+        let is_plain = name.tail.is_empty() && !name.words().any(|word| word.is(Class::Variant));
+        // in a language without lists, the whole clause is one run of words
+        let is_clause = name.head.len() >= CLAUSE_WORDS_MIN;
+        let ends_with_item = name.head.last().is_some_and(|word| item.contains(word));
+        let before = post.between(0..name.span.start).rfind(|word| !word.is(Class::Filler));
+        let has_article = before.is_some_and(|word| word.is(Class::Article));
+        let is_cheaper = claim.value.amount() < fact.value.amount();
+        has_item && is_plain && (is_clause || (ends_with_item && (has_article || is_cheaper)))
+    };
+    let is_single_price = claim.kind == Kind::Money && !claim.is_minimum && !claim.subject.is_combined;
+    is_single_price && claim.subject.likely.iter().chain(&claim.subject.probable).any(is_described)
 }

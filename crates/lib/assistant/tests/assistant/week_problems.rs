@@ -48,6 +48,14 @@ fn a_word_made_from_a_quoted_name_and_a_reply_that_starts_with_not_are_no_mistak
 }
 
 #[test]
+fn a_quoted_question_keeps_its_answer() {
+    let page = "# Can I bring my dog?\nYes. Dogs are welcome on the terrace.";
+    let found = |text: &str| problems("en", page, json!({ "format": "answer", "text": text }));
+    assert_eq!(found("Can you bring your dog? Yes, to the terrace."), []);
+    assert!(matches!(found("Can you bring your dog? No. Ask us why.").as_slice(), [Problem::Changed { .. }]));
+}
+
+#[test]
 fn the_price_of_one_item_is_no_correction_for_another() {
     let found = |text: &str| problems("en", "Bouquets are $65.", json!({ "format": "tip", "text": text }));
     assert!(matches!(found("There is a workshop, for $40.").as_slice(), [Problem::Invented { .. }]));

@@ -97,6 +97,7 @@ impl<'a> Pair<'a> {
         } else {
             all.extend(negations::dropped_word(self.original, self.text));
         }
+        all.extend(negations::turned_answer(self.original, self.text));
         all.extend(names::compare(self));
         all.extend(promises::compare(self));
         all

@@ -329,6 +329,32 @@ pub(super) fn added_word(original: &Text<'_>, text: &Text<'_>) -> Option<Differe
     })
 }
 
+/// The questions with a short answer that stands alone: each one's tokens with the answer, and whether that is a "no".
+fn answers(text: &Text<'_>) -> Vec<(Span, bool)> {
+    let is_answered = |mark: &usize| {
+        let stands_alone = ["", ".", ",", "!"].contains(&text.word(mark + 2));
+        text.word(*mark) == "?"
+            && text.is(mark + 1, |answer| answer.shape == Shape::Word && answer.word.chars().count() <= 4)
+            && stands_alone
+    };
+    // in most European languages, "no" starts with an N and "yes" doesn't
+    let answer = |mark: usize| (text.sentence(mark).start..mark + 2, text.word(mark + 1).starts_with(['n', 'н']));
+    (0..text.tokens.len()).filter(is_answered).take(COMPARED_MAX).map(answer).collect()
+}
+
+/// A question of the original that the text answers the other way.
+pub(super) fn turned_answer(original: &Text<'_>, text: &Text<'_>) -> Option<Difference> {
+    let about = |text: &Text<'_>, tokens: &Span| {
+        HashSet::<String>::from_iter(stems(text.slice(tokens.start..tokens.end - 1)).into_iter().map(str::to_owned))
+    };
+    let known = answers(original);
+    answers(text).into_iter().find_map(|(ours, is_no)| {
+        let asked = Some(about(text, &ours)).filter(|asked| !asked.is_empty())?;
+        let (theirs, _) = known.iter().find(|(theirs, was_no)| *was_no != is_no && about(original, theirs) == asked)?;
+        Some(Change::Replaced(original.span(theirs.clone()), text.span(ours)).of(Subject::Negation, true))
+    })
+}
+
 /// Where each word first stands.
 fn places<'a>(text: &'a Text<'_>) -> HashMap<&'a str, usize> {
     text.tokens.iter().enumerate().rev().map(|(at, token)| (token.word.as_str(), at)).collect()
