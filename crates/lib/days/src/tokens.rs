@@ -170,7 +170,8 @@ fn date(runs: &[&str], separator: char, has_dot: bool) -> Option<Numeric> {
         _ => return None,
     };
     let is_padded = day.starts_with('0') || month.starts_with('0');
-    let (day, month) = (small(day)?, small(month)?);
+    let day = small(day)?;
+    let month = small(month)?;
     let is_evident = match separator {
         _ if year.is_some() => true,
         '.' => has_dot && month <= 12,

@@ -181,7 +181,9 @@ pub fn Header(props: &Props) -> Html {
         })
     };
     let schedule_now = {
-        let (choice, open, pick) = (choice.clone(), open.clone(), pick.clone());
+        let choice = choice.clone();
+        let open = open.clone();
+        let pick = pick.clone();
         let ask = asking_before_move(props.sheet.post().filter(|_| schedule.is_some()), &ask, &forget);
         let rhythm = (*rhythm).clone();
         let clock = clock.clone();

@@ -28,7 +28,8 @@ const DRAFT_TOKENS: u32 = 350;
 
 #[handler]
 async fn get_second_reading(call: &Call, command: GetSecondReading) -> Result<Option<String>, ApiError> {
-    Ok(for_chat(call, command.persona).await?.map(|(_, look)| look.request()))
+    let Some((_, look)) = for_chat(call, command.persona).await? else { return Ok(None) };
+    blocking(move || Some(look.request())).await
 }
 
 #[handler]
@@ -106,8 +107,8 @@ async fn at(call: &Call, persona: PersonaId, entries: &[Entry]) -> Result<LastLo
     let today = planner.first_day();
     let mut facts = engine_assistant::facts::stored(engine, persona).await?;
     let business = business_name(engine, persona).await?;
-    let instructions = news_items::instructions(engine, persona).await?.into_iter().map(|one| one.text);
-    let instructions = instructions.filter(|one| !one.days.is_over(today)).map(|one| one.text).collect();
+    let instructions = news_items::instructions(engine, persona).await?;
+    let instructions = instructions.into_iter().map(|one| one.text.text).collect();
     blocking(move || {
         let current = CurrentNews::take(&mut facts, today, &business);
         let news = current.0.into_iter().map(|item| item.reading.source(item.id, item.title));
@@ -156,22 +157,22 @@ pub(super) async fn fix(call: &Call, post: PostId, finding: &Finding) -> Result<
         Finding::Picture { slide, fix, .. } if entry.reel.is_none() => {
             let undo = engine_cards::fix_picture(call, post, *slide, *fix).await?;
             let now = stored::open(&call.engine, post).await?;
-            let redrawn = redrawn(&entry, &now, finding);
+            let redrawn = redrawn(&entry, &now, Some(*slide));
             Ok(Findings::of(&now).add(&call.engine, redrawn).await?.into_iter().chain(undo).collect())
         }
         _ => Ok(Vec::new()),
     }
 }
 
-/// The findings about the pictures of `before`, other than the `fixed` one, for the files that show those slides `now`.
-fn redrawn(before: &Entry, now: &Entry, fixed: &Finding) -> Vec<Finding> {
+/// The findings about the pictures of `before`, except for the slide that was `fixed`, for the files that show those slides `now`.
+fn redrawn(before: &Entry, now: &Entry, fixed: Option<usize>) -> Vec<Finding> {
     let old: Vec<MediaId> = before.pictures();
     let new: Vec<MediaId> = now.pictures();
     let follow = |finding: &Finding| match finding {
-        Finding::Picture { picture, slide, reason, fix } if finding != fixed && old.get(*slide) == Some(picture) => {
-            let is_same_slide = matches!(fixed, Finding::Picture { slide: other, .. } if other == slide);
-            let picture = *new.get(*slide).filter(|_| !is_same_slide)?;
-            Some(Finding::Picture { picture, slide: *slide, reason: reason.clone(), fix: *fix })
+        Finding::Picture { picture, slide, reason, fix }
+            if fixed != Some(*slide) && old.get(*slide) == Some(picture) =>
+        {
+            Some(Finding::Picture { picture: *new.get(*slide)?, slide: *slide, reason: reason.clone(), fix: *fix })
         }
         _ => None,
     };
@@ -199,7 +200,7 @@ async fn fix_words(call: &Call, entry: &Entry, words: &str, right: &str) -> Resu
     let mut undo = reworded.save(call).await?;
     undo.extend(noted);
     let now = stored::open(engine, entry.post.id).await?;
-    let redrawn = redrawn(entry, &now, &Finding::Read);
+    let redrawn = redrawn(entry, &now, None);
     undo.splice(0..0, Findings::of(&now).add(engine, redrawn).await?);
     Ok(undo)
 }

@@ -67,7 +67,7 @@ impl Named {
 
     /// Whether this reading, as of `day`, is likely true on it, and means the same days as the `earlier` one.
     fn means_the_same(&self, earlier: &Self, day: Date) -> bool {
-        let has_day = |period: &Period| Days { from: period.from, until: period.until }.contains(day);
+        let has_day = |period: &Period| period.contains(day);
         let is_true = match &self.true_on {
             Answer::These(period) => has_day(period),
             Answer::Unclear(likely) => likely.iter().any(has_day),

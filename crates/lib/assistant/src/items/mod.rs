@@ -50,7 +50,7 @@ pub fn usual_end(text: &str, item: &Item) -> Option<Date> {
 }
 
 /// Every day of a run that has both ends, up to as many as an item may have.
-fn each_day(days: Days) -> BTreeSet<Date> {
+pub(crate) fn each_day(days: Days) -> BTreeSet<Date> {
     let Some((from, until)) = days.from.zip(days.until) else { return BTreeSet::new() };
     from.series(1.day()).take_while(|day| *day <= until).take(Item::CLOSED_MAX).collect()
 }

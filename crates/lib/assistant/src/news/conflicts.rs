@@ -1,17 +1,17 @@
 //! Where a text contradicts the owner's news.
 
+use std::collections::BTreeSet;
+
 use days::{Answer, Meaning, Mention, Period};
+use domain::days::Days;
 use domain::document::news::Kind;
 use facts::ConflictKind;
-use jiff::ToSpan as _;
 use jiff::civil::Date;
 use meaning::Span;
 
 use super::spoken::{Spoken, overlap, period};
 use super::{Reading, stems};
-
-/// Of a longer period, only so many days are looked at.
-const DAYS_MAX: usize = 366;
+use crate::items::each_day;
 
 /// Words of a text that news contradicts.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -40,9 +40,8 @@ fn is_denial(clause: &str) -> bool {
 }
 
 /// Empty if it is open at either end.
-fn days_of(Period { from, until }: Period) -> Vec<Date> {
-    let Some((from, until)) = from.zip(until) else { return Vec::new() };
-    from.series(1.day()).take(DAYS_MAX).take_while(|day| *day <= until).collect()
+fn days_of(Period { from, until }: Period) -> BTreeSet<Date> {
+    each_day(Days { from, until })
 }
 
 impl Reading {

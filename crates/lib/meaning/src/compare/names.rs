@@ -131,7 +131,8 @@ struct Likeness {
 impl Likeness {
     fn of(source: &Text<'_>, old: usize, text: &Text<'_>, new: usize) -> Self {
         let is_same = |theirs: isize, ours: isize| {
-            let (theirs, ours) = (old.wrapping_add_signed(theirs), new.wrapping_add_signed(ours));
+            let theirs = old.wrapping_add_signed(theirs);
+            let ours = new.wrapping_add_signed(ours);
             // a word such as "to" says what follows it, but not what came before
             let is_telling = if ours < new {
                 text.word(ours) == "'" || text.shape(ours) == Some(Shape::Word)
