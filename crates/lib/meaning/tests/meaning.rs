@@ -58,6 +58,17 @@ fn a_changed_name_is_found_in_a_text_whose_language_is_misjudged() {
 }
 
 #[test]
+fn a_respelled_name_is_a_warning_in_a_rewrite_and_a_mistake_in_a_planned_post() {
+    let original = Text::new("We deliver to the Harbour Market every week.", None);
+    let certainty = |answer: &str, keep: Keep| {
+        Vec::from_iter(compare(&original, &[], &Text::new(answer, None), keep).into_iter().map(|one| one.certain))
+    };
+    assert_eq!(certainty("Every week we deliver to the Harbor Market.", Keep::Everything), [false]);
+    assert_eq!(certainty("Every week we deliver to the Harbor Market.", Keep::Nothing), [true]);
+    assert_eq!(certainty("Every week we deliver to the Hilltop Market.", Keep::Everything), [true]);
+}
+
+#[test]
 fn an_instruction_or_a_fact_supports_added_words() {
     let (original, text) = (
         Text::new("We sell bikes and a cake.", None),

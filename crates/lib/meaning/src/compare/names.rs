@@ -194,9 +194,15 @@ impl Likeness {
                 self.beside > 0 || (self.retells && self.near > 0) || (is_only && is_alike)
             }
             true if may_be_pronoun => length > 3 && self.near > 0 && self.retells,
-            true => self.near > 0 || self.retells,
+            true => self.near > 0 || self.retells || (is_only && old == Use::Name),
         }
     }
+}
+
+/// Whether two names are nearly the same, as "Labour" and "Labor" or "Portugal" and "Portuguese" are.
+fn is_respelled(one: &str, other: &str) -> bool {
+    let shared = one.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
+    shared >= 6 || (shared > 0 && 3 * strsim::osa_distance(one, other) < one.chars().count().min(other.chars().count()))
 }
 
 pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
@@ -248,7 +254,9 @@ pub(super) fn compare(pair: Pair<'_>) -> Vec<Difference> {
         all.push(match rival {
             Some((likeness, old)) if likeness.near > 0 || likeness.retells => {
                 replaced.extend(full_name(original, old));
-                Change::Replaced(original.span(full_name(original, old)), words).of(Subject::Name, true)
+                // the person who asked for a rewrite reads it, and may prefer the new spelling
+                let is_certain = keep == Keep::Nothing || !is_respelled(original.word(old), text.word(new));
+                Change::Replaced(original.span(full_name(original, old)), words).of(Subject::Name, is_certain)
             }
             Some(_) => Change::Added(words).of(Subject::Name, true),
             None if is_known || !stands_out(text, new) => continue,
