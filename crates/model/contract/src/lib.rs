@@ -79,6 +79,7 @@ pub mod plans;
 pub mod playback;
 pub mod plugin_accounts;
 pub mod plugins;
+pub mod post_changes;
 pub mod posts;
 pub mod privacy;
 pub mod program;

@@ -69,6 +69,9 @@ pub struct WeekImported {
     /// The items that it read in the owner's notes, as `list_notes` shows them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub items: Vec<DocumentId>,
+    /// The wishes that it answered, as `list_post_changes` shows them. The posts that it rewrote are in `added`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub changes: Vec<crate::post_changes::PostChange>,
     /// How many of the answer's posts were there already.
     pub unchanged: u32,
     /// The drafts that failed a check. `schedule_planned_drafts` leaves them until they are kept or edited.

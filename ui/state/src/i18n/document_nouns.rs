@@ -29,7 +29,7 @@ impl super::DocumentNounsTexts {
             Type::HandedOut => self.handed_out(),
             Type::IdeaPhoto => self.idea_photo(),
             Type::IdeaDay => self.idea_day(),
-            Type::Instruction => self.instruction(),
+            Type::Instruction | Type::PostWish => self.instruction(),
             Type::OwnerNote => self.owner_note(),
             Type::PhotoGroup => self.root().photos.group(),
             Type::PlannedDraft | Type::ChosenPicture | Type::ReservedDraft | Type::DraftChecks => self.planned_draft(),

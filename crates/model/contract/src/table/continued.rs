@@ -146,6 +146,12 @@ macro_rules! commands_continued {
             phone_page::ClosePhonePage => (), "close_phone_page", Writes[];
             phone_page::SaveWeek => phone_page::SavedPosts, "save_week", Writes[Documents];
             phone_page::SavePostFiles => phone_page::SavedPosts, "save_post_files", Writes[Documents];
+            post_changes::AskForChange => post_changes::ChangesMade, "ask_for_change", Writes[Posts, Jobs, Documents, Ideas, Media];
+            post_changes::CarryOutChanges => post_changes::ChangesMade, "carry_out_changes", Writes[Posts, Jobs, Documents, Ideas, Media];
+            post_changes::ListPostChanges => Vec<post_changes::PostChange>, "list_post_changes", Reads[Posts, Documents, Personas, Accounts];
+            post_changes::AcceptPostChange => post_changes::ChangesMade, "accept_post_change", Writes[Posts, Jobs, Documents, Ideas, Media];
+            post_changes::DropPostChange => program::Saved, "drop_post_change", Writes[Documents];
+            post_changes::GetChangeRequest => Option<post_changes::ChangeRequest>, "get_change_request", Reads[Posts, Documents, Personas, Accounts, Queues, Ideas, Media];
             publishing::SetPublishing => publishing::PauseStatus, "set_publishing", Writes[Program, Jobs, Team];
             publishing::GetPause => publishing::PauseStatus, "get_pause", Reads[Program, Team, Accounts];
         }
