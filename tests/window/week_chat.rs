@@ -275,6 +275,7 @@ fn an_edit_reaches_each_network_or_names_the_one_that_differs() {
     window.find("//*[@id='plan-outcome'][contains(., 'Scheduled 1 post.')]");
     window.find("//*[@id='plan-held'][contains(., 'needs a fix')][contains(@title, 'its text for X')]");
     window.find("//article[contains(., 'X has a different text.')]");
+    shows(window, ".planned-post:has(.planned-share):has(.planned-keep-versions):not(:has(.planned-tick))", 1);
     inspect(window, "week-plan-missed");
     let draft = &drafts(window)[0];
     let seen = json!({ "drafts": [{ "post": draft["post"], "seen": draft["seen"] }] });

@@ -65,10 +65,14 @@ fn a_note_below_the_week_is_no_post_until_it_is_chosen_and_its_chip_is_corrected
     );
     inspect(window, "week-items");
     window.button("Undo").click();
+    // the item is the first of several steps
+    window.see("Undone");
     until_is("the item", &before, PATIENCE, || first_item(window));
 
     window.find("//button[contains(@class, 'note-remove')]").click();
     shows(window, ".note-chip", 0);
+    window.see("Removed.");
+    focus_matches(window, "#week-plan, .planned-post");
     window.press(&["z"]);
     shows(window, ".note-chip", 1);
 }

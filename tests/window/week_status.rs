@@ -37,8 +37,8 @@ fn a_post_that_the_client_stops_is_not_counted_or_labelled_as_going_out() {
 
     window.show("#/calendar/plan", "#plan-outcome");
     window.find("//*[@id='week-manual'][contains(., 'You post 1 yourself')]");
-    window.find("//article[contains(., 'Client wants changes')]/header[contains(., 'Stopped')]");
-    window.find("//article[contains(., 'Sent, approval optional')]/header[contains(., 'Scheduled')]");
+    window.find("//article[contains(., 'Client wants changes')]/footer[contains(., 'Stopped')]");
+    window.find("//article[contains(., 'Sent, approval optional')]/footer[contains(., 'Scheduled')]");
     inspect(window, "week-stopped");
     window.show("#/", ".next-days");
     window.find("//*[@class='next-how'][contains(., 'Client wants changes')]");
@@ -46,7 +46,7 @@ fn a_post_that_the_client_stops_is_not_counted_or_labelled_as_going_out() {
 
     window.call("require_client_approval", &json!({ "persona": persona, "required": true }));
     window.show("#/calendar/plan", "#plan-outcome");
-    window.find("//article[contains(., 'Waiting for client')]/header[contains(., 'Stopped')]");
+    window.find("//article[contains(., 'Waiting for client')]/footer[contains(., 'Stopped')]");
     shows(window, "#week-manual", 0);
 }
 

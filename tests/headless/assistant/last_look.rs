@@ -58,6 +58,7 @@ fn an_untouched_draft_is_fixed_and_one_undo_list_takes_that_back() {
     assert_eq!(json!([list(&done["fixed"]).len(), done["doubtful"]]), json!([1, []]));
     assert_eq!(shown(&scene), json!(["Our rye is dense", right]));
     assert_eq!(json!([checks(&scene)["last_look"], checks(&scene)["warnings"]]), json!(["words_and_pictures", []]));
+    assert_eq!(list(&checks(&scene)["fixed"]).len(), 2);
     assert_eq!(drafts(&scene.laptop)[0]["edited"], false);
     assert_eq!(scene.ask("get_last_look", json!({})), Value::Null);
 
@@ -86,6 +87,7 @@ fn a_kept_draft_waits_with_the_fixes_on_offer() {
     scene.ask("keep_planned_draft", json!({ "post": post, "kept": true }));
     let done = scene.ask("import_second_reading", answer(&scene));
     assert_eq!(json!([done["fixed"], done["doubtful"]]), json!([[], [post]]));
+    assert_eq!(checks(&scene)["fixed"], json!([]));
     assert_eq!(shown(&scene), json!(["Our rye is airy", wrong]));
 
     for kind in ["meaning", "picture"] {

@@ -36,6 +36,9 @@ pub struct DraftWarnings {
     pub last_look: Option<LookedAt>,
     /// The warnings' words that only a card, a slide or a Reel shows.
     pub on_card: Vec<String>,
+    /// The mistakes that a last look found, and that are fixed. Each is in the reader's words.
+    #[serde(default)]
+    pub fixed: Vec<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -17,6 +17,7 @@ use super::tile::checked::{Checked, versions};
 use super::tile::picture::{Pictures, use_pictures};
 use super::tile::reel;
 use super::tile::time::PostTime;
+use super::tile::versions::SettleVersions;
 use super::warnings::{Warning, marked};
 use crate::backend::{use_query, use_query_if};
 use crate::components::{Button, Glyph, Icon, Menu, MenuItem, Status, UnlessPosted, networks};
@@ -200,7 +201,9 @@ pub fn Card(props: &Props) -> Html {
     let is_missed = !props.scheduled && !draft.missed_by_edit().is_empty();
     let is_starting_point = !props.scheduled && draft.is_starting_point();
     let is_doubted = !open.is_empty() || !draft.contradictions.is_empty() || draft.needs_review() || is_starting_point;
-    let has_passed = (checks.is_some() || props.scheduled) && !is_doubted && !props.is_refused && wrong_days.is_none();
+    let is_held = is_doubted || is_missed || props.is_refused || wrong_days.is_some();
+    let has_passed = (checks.is_some() || props.scheduled) && !is_held;
+    let fixed = checks.map(|checks| checks.fixed.as_slice()).unwrap_or_default();
     let in_checked =
         html! { if !confirmed.is_empty() { <ul class="planned-warnings">{ for confirmed.iter().map(warning) }</ul> } };
 
@@ -255,8 +258,6 @@ pub fn Card(props: &Props) -> Html {
             <header class="planned-head">
                 <PostTime {post} title={title(draft).to_owned()} {at} {may_edit} />
                 <span class="grow"></span>
-                if let Some(state) = state { <span class="tag">{ state }</span> }
-                if let Some(status) = status { <UnlessPosted {post}>{ status }</UnlessPosted> }
                 <Menu label={texts.post_tile.menu(&moment)} trigger={html! { <Glyph icon={Icon::More} /> }} {items}
                     class={classes!("btn", "quiet", "icon-only", "planned-menu")} end=true />
             </header>
@@ -285,11 +286,20 @@ pub fn Card(props: &Props) -> Html {
                 <div class="sm planned-doubts">
                     <ul>{ for notes.into_iter().map(|note| html! { <li class="row"><Glyph icon={Icon::Warning} /><bdi>{ note }</bdi></li> }) }</ul>
                     if is_missed { { versions(draft, texts) } }
+                    if let Some(stored) = stored.clone().filter(|_| is_missed && may_edit) { <SettleVersions {stored} /> }
                 </div>
+            }
+            if !fixed.is_empty() {
+                <details class="sm planned-fixed">
+                    <summary>{ texts.post_tile.fixed() }</summary>
+                    <ul>{ for fixed.iter().map(|reason| html! { <li dir="auto">{ reason }</li> }) }</ul>
+                </details>
             }
             if may_edit && pictures.reel.is_some() { <reel::Settings draft={draft.clone()} /> }
             <footer class="planned-foot">
                 <Checked draft={draft.clone()} {has_passed} last_look={props.checks.as_ref().and_then(|checks| checks.last_look)} lacks_word_lists={props.lacks_word_lists} confirmed={in_checked} />
+                if let Some(state) = state { <span class="tag">{ state }</span> }
+                if let Some(status) = status { <UnlessPosted {post}>{ status }</UnlessPosted> }
                 { pictures.thumbnails }
                 if !asks_for_change { { props.clients.answer(post) } }
             </footer>

@@ -229,7 +229,7 @@ pub fn NotesPanel(props: &PanelProps) -> Html {
                         <p class="sm muted grow">{ hint }</p>
                         <IconButton id="plan-notes-fold" icon={Icon::Down} label={t.fold()} onclick={fold} />
                     </div>
-                    <Chips persona={props.persona} {told} may_change={typed.may_change} is_reading={props.is_running} beside={TOGGLE} />
+                    <Chips persona={props.persona} {told} may_change={typed.may_change} is_reading={props.is_running} beside="week-plan" />
                 </div>
                 if let Some(writer) = writer { <div class="notes-writer">{ writer }</div> }
             </section>

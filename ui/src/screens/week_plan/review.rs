@@ -255,7 +255,7 @@ pub fn Review(props: &Props) -> Html {
                     { page }
                 } else {
                     if is_writing { { progress(run, writing.waiting, writing.stop.as_ref(), texts) } }
-                    <div id="week-plan" class="week-plan" data-writing={is_writing.to_string()}>
+                    <div id="week-plan" class="week-plan" tabindex="-1" data-writing={is_writing.to_string()}>
                         if shows_look {
                             <section id={LOOK_PICKER} class="card plan-look" tabindex="-1" aria-label={texts.looks.title()}>
                                 <PersonaLookPicker {persona} />

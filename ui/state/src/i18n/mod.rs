@@ -98,6 +98,7 @@ locale::texts! {
     planner,
     player,
     plugin_accounts,
+    post_changes,
     post_days,
     post_tile,
     privacy,

@@ -1,6 +1,7 @@
 //! What is wrong with a planned draft as it is now, with one warning for each mistake.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 use assistant::week::findings::differing;
 use assistant::week::recheck::{distinct, overlap, shows, stands, words_of};
@@ -29,6 +30,8 @@ pub(super) struct Doubts {
     pub hints: Vec<Warning>,
     /// The warnings' words that no typed text has.
     pub on_card: Vec<String>,
+    /// The reasons of a last look's findings that no longer apply.
+    pub fixed: Vec<String>,
 }
 
 impl Doubts {
@@ -60,7 +63,7 @@ impl Doubts {
         hints.retain(|hint| !entry.is_edited() || draft.shows(&hint.text));
         let is_on_card = |words: &String| shows(&pictured, words) && !draft.typed().any(|text| shows(&text, words));
         let on_card = warnings.iter().filter_map(|warning| warning.words.clone()).filter(is_on_card).collect();
-        Ok(Self { on_card, warnings, hints })
+        Ok(Self { on_card, warnings, hints, fixed: draft.fixed() })
     }
 
     fn open(&self) -> impl Iterator<Item = &PlanWarning> {
@@ -186,9 +189,32 @@ impl Current<'_> {
         self.entry.findings().filter_map(warning).collect()
     }
 
+    /// Whether a last look found this, and it is still there.
+    fn has_mistake(&self, finding: &Finding) -> bool {
+        match finding {
+            Finding::Picture { picture, .. } => self.entry.pictures().contains(picture),
+            // a fix may only add to its sentence
+            Finding::Meaning { words, fix: Some(fix), .. } if shows(fix, words) => {
+                self.shows(words) && !self.shows(fix)
+            }
+            Finding::Meaning { words, .. } => self.shows(words),
+            _ => false,
+        }
+    }
+
+    /// A card that is drawn again gets a copy of its finding, so a reason is fixed only if none of its findings applies.
+    fn fixed(&self) -> Vec<String> {
+        let mut is_left = BTreeMap::<&String, bool>::new();
+        for finding in self.entry.findings() {
+            if let Finding::Meaning { reason, .. } | Finding::Picture { reason, .. } = finding {
+                *is_left.entry(reason).or_default() |= self.has_mistake(finding);
+            }
+        }
+        is_left.into_iter().filter(|(_, is_left)| !is_left).map(|(reason, _)| reason.clone()).collect()
+    }
+
     /// Adds what a last look found. Sentences with the same reason are one mistake.
     fn add_readings(&self, warnings: &mut Vec<PlanWarning>) {
-        let pictures = self.entry.pictures();
         for finding in self.entry.findings() {
             let Some(mut warning) = of_last_look(finding) else { continue };
             let words = warning.words.clone().unwrap_or_default();
@@ -196,13 +222,7 @@ impl Current<'_> {
                 let is_inside = earlier.words.as_ref().is_some_and(|earlier| overlap(earlier, &words));
                 (earlier.why == warning.why && earlier.fix == warning.fix) || (is_inside && !earlier.confirmed)
             };
-            let stands = match finding {
-                Finding::Picture { picture, .. } => pictures.contains(picture),
-                // a fix may only add to its sentence
-                Finding::Meaning { fix: Some(fix), .. } if shows(fix, &words) => self.shows(&words) && !self.shows(fix),
-                _ => self.shows(&words),
-            };
-            if stands && !warnings.iter().any(covers) {
+            if self.has_mistake(finding) && !warnings.iter().any(covers) {
                 warning.confirmed = self.is_confirmed(&words);
                 // a Reel's photos are changed in its scenes
                 let is_in_reel = matches!(finding, Finding::Picture { .. }) && self.entry.reel.is_some();

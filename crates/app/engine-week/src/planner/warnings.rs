@@ -40,20 +40,22 @@ async fn list_plan_warnings(call: &Call, command: ListPlanWarnings) -> Result<Pl
     let entries = stored::recent(&call.engine, Some(persona)).await?;
     let mut list = PlanWarnings::default();
     for entry in entries.iter().filter(|entry| entry.is_open()) {
-        let Doubts { warnings, on_card, .. } = with_fixes(&call.engine, entry).await?;
-        list.drafts.push(DraftWarnings { post: entry.post.id, last_look: entry.last_look(), warnings, on_card });
+        list.drafts.push(listed(entry, with_fixes(&call.engine, entry).await?));
         list.unread.extend(entry.is_unread().then_some(entry.post.id));
     }
     // the week keeps showing a post once it is scheduled, and with it what was checked
     let is_ahead = |entry: &Entry| entry.post.schedule.as_ref().is_some_and(|time| time.at > call.engine.now());
     for entry in entries.iter().filter(|entry| is_ahead(entry) && !entry.post.deleted) {
-        let Doubts { warnings, on_card, .. } = on_its_day(&call.engine, entry).await?;
-        list.scheduled.push(DraftWarnings { post: entry.post.id, last_look: entry.last_look(), warnings, on_card });
+        list.scheduled.push(listed(entry, on_its_day(&call.engine, entry).await?));
     }
     let mut shown = entries.iter().filter(|entry| entry.is_open() || (is_ahead(entry) && !entry.post.deleted));
     let is_written = shown.any(|entry| !entry.proposal.model.is_empty() || entry.is_edited());
     list.lacks_word_lists = is_written && !has_word_lists(&language(call, persona).await?);
     Ok(list)
+}
+
+fn listed(entry: &Entry, Doubts { warnings, on_card, fixed, .. }: Doubts) -> DraftWarnings {
+    DraftWarnings { post: entry.post.id, last_look: entry.last_look(), warnings, on_card, fixed }
 }
 
 /// A scheduled post may have been moved since it was planned.

@@ -7,4 +7,5 @@ pub mod picture;
 mod popover;
 pub mod reel;
 pub mod time;
+pub mod versions;
 mod words;

@@ -4,6 +4,7 @@ use domain::merge;
 use domain::post::{Content, Draft};
 
 use crate::screens::compose::edit::{Change, Edit, Layer, edit};
+use crate::screens::compose::shared_words::share;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Place {
@@ -33,6 +34,12 @@ pub fn retype(draft: &mut Draft, place: Place, before: &str, typed: &str) {
     edit(draft, Edit::In { layer: Layer::Base, change });
 }
 
+/// Gives the caption's words to the versions that have others. Their links and hashtags stay.
+pub fn share_caption(draft: &mut Draft) {
+    let shared = share(draft);
+    edit(draft, shared);
+}
+
 #[cfg(test)]
 mod tests {
     use domain::id::AccountId;
@@ -52,6 +59,8 @@ mod tests {
         retype(&mut draft, Place::Part(0), "Rye is back.", "Spelt is back.");
         let versions: Vec<String> = draft.targets.iter().flat_map(|one| &one.variant).map(Content::words).collect();
         assert_eq!(versions, ["Spelt is back.\n\n#rye", "Rye!"]);
+        share_caption(&mut draft);
+        assert_eq!(draft.targets[1].variant, None);
     }
 
     #[test]

@@ -1,0 +1,63 @@
+ask = Ändern lassen
+shorter = Kürzer
+funnier = Lustiger
+another-idea = Andere Idee
+own-words = Oder sagen Sie, was anders sein soll
+making-shorter = Wird gekürzt …
+making-funnier = Wird lustiger …
+finding-idea = Andere Idee wird gesucht …
+changing = Wird geändert …
+made-shorter = Gekürzt
+made-funnier = Lustiger gemacht
+has-new-idea = Mit neuer Idee geschrieben
+changed = Geändert
+and-checked = { $done } und geprüft
+waits-for-chat = wartet auf Ihren Chat
+not-sent = noch nicht gesendet
+send = Jetzt senden
+from-client = Ihr Kunde
+from-colleague = Aus dem Team
+remove = Wunsch „{ $wish }“ entfernen
+removed = Wunsch entfernt.
+declined = Nicht geändert: { $reason }
+copy-for-chat = Für einen Chat kopieren
+offered = Eine neue Fassung ist fertig
+compare = Vergleichen
+old = Jetzt
+new = Neue Fassung
+stays-scheduled = Die alte Fassung bleibt eingeplant, bis Sie die neue übernehmen.
+replaces-edit = Der Beitrag wurde nach Ihrem Wunsch bearbeitet. Die neue Fassung ersetzt diese Bearbeitung.
+becomes-draft = Die neue Fassung hat eine Prüfung nicht bestanden. Wenn Sie sie übernehmen, wartet sie als Entwurf.
+accept = Übernehmen
+keep-old = Alte behalten
+accepted = Die neue Fassung hat die alte ersetzt.
+kept-old = Die alte Fassung bleibt.
+reading = Wird gelesen …
+posts-changed =
+    { $count ->
+        [one] { $count } Beitrag geändert.
+       *[other] { $count } Beiträge geändert.
+    }
+message-read = Ihre Nachricht wurde gelesen.
+waiting =
+    { $count ->
+        [one] { $count } Änderung wartet
+       *[other] { $count } Änderungen warten
+    }
+copy =
+    { $count ->
+        [one] { $count } Änderung für Ihren Chat kopieren
+       *[other] { $count } Änderungen für Ihren Chat kopieren
+    }
+copy-hint = Sammeln Sie beliebig viele, und fügen Sie sie dann in einen Chat ein.
+send-all =
+    { $count ->
+        [one] { $count } Änderung senden
+       *[other] { $count } Änderungen senden
+    }
+not-ready = { $day } ist noch nicht fertig
+several-not-ready =
+    { $count ->
+        [one] { $count } Beitrag wartet auf eine Änderung
+       *[other] { $count } Beiträge warten auf eine Änderung
+    }

@@ -1,0 +1,74 @@
+### Asking for a change to a planned post, and what became of it.
+
+ask = Ask for a change
+shorter = Shorter
+funnier = Funnier
+another-idea = Another idea
+own-words = Or say what to change
+making-shorter = Making it shorter…
+making-funnier = Making it funnier…
+finding-idea = Finding another idea…
+changing = Changing it…
+made-shorter = Made shorter
+made-funnier = Made funnier
+has-new-idea = Has a new idea
+changed = Changed
+# $done (String)
+and-checked = { $done }, and checked
+waits-for-chat = waiting for your chat
+not-sent = not sent yet
+send = Send now
+from-client = Your client
+from-colleague = A colleague
+# $wish (String)
+remove = Remove the wish “{ $wish }”
+removed = Wish removed.
+# $reason (String)
+declined = Not changed: { $reason }
+copy-for-chat = Copy for a chat
+offered = A new version is ready
+compare = Compare
+old = Now
+new = New version
+stays-scheduled = The old version stays scheduled until you accept.
+replaces-edit = This post was edited after you asked. Accepting replaces that edit.
+becomes-draft = The new version failed a check. If you accept it, it waits as a draft.
+accept = Accept
+keep-old = Keep the old one
+accepted = The new version replaced the old one.
+kept-old = Kept the old version.
+reading = Reading…
+# $count (Number)
+posts-changed =
+    { $count ->
+        [one] Changed { $count } post.
+       *[other] Changed { $count } posts.
+    }
+message-read = Your message was read.
+# $count (Number)
+waiting =
+    { $count ->
+        [one] { $count } change is waiting
+       *[other] { $count } changes are waiting
+    }
+# $count (Number)
+copy =
+    { $count ->
+        [one] Copy { $count } change for your chat
+       *[other] Copy { $count } changes for your chat
+    }
+copy-hint = Add all you like, then paste them into any chat.
+# $count (Number)
+send-all =
+    { $count ->
+        [one] Send { $count } change
+       *[other] Send { $count } changes
+    }
+# $day (String)
+not-ready = { $day } isn’t ready yet
+# $count (Number)
+several-not-ready =
+    { $count ->
+        [one] { $count } post waits for a change
+       *[other] { $count } posts wait for a change
+    }
