@@ -123,6 +123,7 @@ pub mod week_brief;
 pub mod week_plan;
 pub mod week_schedule;
 pub mod white_label;
+pub mod writers;
 pub mod zones;
 
 pub use bad_input::BadInput;

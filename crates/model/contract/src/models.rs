@@ -5,6 +5,7 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use crate::vault::Secret;
+use crate::writers::Writer;
 use crate::{ApiError, Code};
 
 /// The job number of a download or a pull. Only one runs at a time.
@@ -17,7 +18,11 @@ pub struct GetAssistant {}
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assistant {
+    /// Absent without a writer, and with copy and paste.
     pub model: Option<ModelView>,
+    /// Absent until the user has chosen who writes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub writer: Option<Writer>,
     /// Tokens in this calendar month (UTC), over all workspaces on this computer.
     pub tokens_used: u64,
     /// 0: no limit.
@@ -148,7 +153,7 @@ pub struct ChooseModel {
     pub job: Option<u32>,
 }
 
-/// Turns the assistant off and deletes the key.
+/// Turns the assistant off, and deletes the key or signs out.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ForgetModel {}
@@ -344,6 +349,34 @@ pub enum ModelFault {
     NoTools,
     #[error("This proposal is out of date, because the post has changed. Ask again.")]
     ProposalOutdated,
+    #[error("Your ChatGPT plan’s limit is used up. See chatgpt.com/settings/usage, or copy and paste instead.")]
+    PlanLimit,
+    #[error(
+        "This ChatGPT account can’t be used in other apps. That needs Plus or Pro. You can copy and paste instead."
+    )]
+    PlanNotEligible,
+    #[error("ChatGPT didn’t allow Sendoff to use your plan. Sign in again and allow it, or copy and paste instead.")]
+    PlanNotGranted,
+    #[error("Your writer’s login has ended. Sign in again, or copy and paste instead.")]
+    LoginEnded,
+    #[error("The sign-in was declined in the browser. Nothing was changed.")]
+    SignInDeclined,
+    #[error("The sign-in couldn’t be confirmed. Try again.")]
+    SignInFailed,
+    #[error(
+        "Right now, every free model at OpenRouter may keep your text or train on it. Allow that, or choose another writer."
+    )]
+    NoPrivateModel,
+    #[error(
+        "Right now, OpenRouter has no free model that can see pictures. Try again later, or choose another writer."
+    )]
+    NoFreeModel,
+    #[error("Your writer may not work in the background. Allow it in Settings, under AI.")]
+    NoBackgroundUse,
+    #[error(
+        "Your ChatGPT plan is only for your own requests, and somebody else caused this one. Use an API key or a local model for it."
+    )]
+    NotYourRequest,
 }
 
 impl From<ModelFault> for ApiError {
@@ -360,6 +393,11 @@ impl From<ModelFault> for ApiError {
             F::ContextFull | F::UnknownModel | F::NoVision | F::Refused | F::DidNotStart => Code::ModelFailed,
             F::Blocked | F::NotChat | F::NoTools | F::OnlyThinking => Code::ModelFailed,
             F::BadAnswer | F::Checksum => Code::BadAnswer,
+            F::PlanLimit => Code::RateLimited,
+            F::PlanNotEligible | F::PlanNotGranted | F::LoginEnded => Code::WrongCredentials,
+            F::SignInDeclined | F::SignInFailed => Code::SignInEnded,
+            F::NoPrivateModel | F::NoFreeModel => Code::ModelFailed,
+            F::NoBackgroundUse | F::NotYourRequest => Code::Rejected,
             F::Cancelled => Code::Stopped,
             F::NoRuntime => Code::ProgramMissing,
             F::NotGguf | F::BadUrl | F::NoText | F::LongText => Code::BadRequest,

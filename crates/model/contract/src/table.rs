@@ -205,6 +205,12 @@ macro_rules! commands {
             models::ChooseModel => models::ModelView, "choose_model", Writes[Assistant];
             model_setup::GetModelOptions => model_setup::ModelOptions, "get_model_options", Reads[Assistant];
             model_setup::ConnectProvider => models::ModelView, "connect_provider", Writes[Assistant];
+            writers::StartWriterSignIn => accounts::ConnectFlow, "start_writer_sign_in", Writes[Vault];
+            writers::WriterSignInProgress => writers::WriterSignIn, "writer_sign_in_progress", Reads[Assistant];
+            writers::CancelWriterSignIn => (), "cancel_writer_sign_in", Writes[];
+            writers::SignOutWriter => writers::WriterSignedOut, "sign_out_writer", Writes[Assistant];
+            writers::ChoosePasting => (), "choose_pasting", Writes[Assistant];
+            writers::ChangeWriter => (), "change_writer", Writes[Assistant];
             models::ForgetModel => (), "forget_model", Writes[Assistant];
             models::TestModel => models::ModelTested, "test_model", Writes[];
             models::InstallModel => models::ModelView, "install_model", Writes[Assistant];

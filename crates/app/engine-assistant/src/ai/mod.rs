@@ -2,6 +2,7 @@
 //! is in the crate `assistant`. The model, its key and its usage belong to the computer, so they are kept in the user's own profile.
 
 mod brief;
+pub mod cause;
 mod choose;
 mod config;
 pub mod conversation;
