@@ -16,13 +16,14 @@ use engine_core::errors::bad_field;
 
 use crate::recipe::Recipe;
 
-async fn chosen(engine: &Engine, persona: PersonaId) -> Result<Option<Look>, ApiError> {
-    Ok(engine.document::<PersonaLook>(PersonaLook::id_of(persona)).await?.and_then(|stored| stored.text.look))
+async fn stored(engine: &Engine, persona: PersonaId) -> Result<PersonaLook, ApiError> {
+    let stored = engine.document::<PersonaLook>(PersonaLook::id_of(persona)).await?;
+    Ok(stored.map_or_else(|| PersonaLook::blank(persona), |stored| stored.text))
 }
 
 pub(crate) async fn of_persona(engine: &Engine, persona: Option<PersonaId>) -> Result<Look, ApiError> {
     let Some(persona) = persona else { return Ok(Look::default()) };
-    Ok(chosen(engine, persona).await?.unwrap_or_default())
+    Ok(stored(engine, persona).await?.current())
 }
 
 /// That of the call's persona.
@@ -52,7 +53,7 @@ async fn save_look(call: &Call, command: SaveLook) -> Result<Saved, ApiError> {
     let SaveLook { persona, look } = command;
     call.for_persona(Some(persona)).await?;
     // with a base, the first save can be undone too
-    let base = PersonaLook { persona: Some(persona), look: chosen(&call.engine, persona).await? };
+    let base = stored(&call.engine, persona).await?;
     let changed = PersonaLook { look: Some(look), ..base.clone() };
     let (_, undo) = call.engine.save_document(Some(PersonaLook::id_of(persona)), &changed, Some(&base)).await?;
     Ok(Saved { undo })

@@ -134,7 +134,7 @@ pub struct Design {
     pub variation: u16,
     /// The headline's words to stress. By default they are chosen by their place.
     pub stress: String,
-    /// Names of Phosphor icons, with commas between them. Those that exist make the drawing on a slide without a photo.
+    /// It is accepted, and changes nothing: cards have no drawings.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub icon: String,
     /// By default the subject is kept in view.

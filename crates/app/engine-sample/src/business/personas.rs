@@ -202,7 +202,7 @@ impl Builder {
             colours: profile.colours.map(str::to_owned).into(),
             ..no_brand.clone()
         };
-        let no_look = PersonaLook { persona: Some(persona), look: None };
+        let no_look = PersonaLook::blank(persona);
         let look = PersonaLook { look: Some(profile.look), ..no_look.clone() };
         [
             Mutation::AddPersona { persona, text },

@@ -13,11 +13,26 @@ use crate::team::Right;
 pub struct PersonaLook {
     /// Required.
     pub persona: Option<PersonaId>,
-    /// `None` until one is chosen.
+    /// `None` until a person or a writer chooses one.
     pub look: Option<Look>,
+    /// What Sendoff guessed from a website or a text. It applies until one is chosen.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub guessed: Option<Look>,
 }
 
 impl PersonaLook {
+    pub fn blank(persona: PersonaId) -> Self {
+        Self { persona: Some(persona), ..Self::default() }
+    }
+
+    pub fn current(&self) -> Look {
+        self.look.or(self.guessed).unwrap_or_default()
+    }
+
+    pub const fn is_guessed(&self) -> bool {
+        self.look.is_none() && self.guessed.is_some()
+    }
+
     pub fn id_of(persona: PersonaId) -> DocumentId {
         DocumentId::of("persona_look", persona.uuid())
     }

@@ -291,8 +291,9 @@ impl Saving<'_> {
 
     /// A look that people chose stays.
     async fn look(&mut self, suggested: Look) -> Result<(), ApiError> {
-        let blank = PersonaLook { persona: Some(self.persona), look: None };
-        let unless_set = |old: PersonaLook| PersonaLook { look: old.look.or(Some(suggested)), ..old };
+        let blank = PersonaLook::blank(self.persona);
+        let unless_set =
+            |old: PersonaLook| PersonaLook { guessed: old.guessed.or(old.look.is_none().then_some(suggested)), ..old };
         self.put(PersonaLook::id_of(self.persona), blank, unless_set).await
     }
 
