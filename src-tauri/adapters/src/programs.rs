@@ -1,8 +1,8 @@
 use std::env::consts::EXE_SUFFIX;
 use std::ffi::OsString;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
-use engine::ports::{Power, Programs};
+use engine::ports::{CommandLine, Power, Programs};
 
 /// Folders in which people's package managers put programs, and which a program that was started by a click does not have on its
 /// path.
@@ -50,6 +50,13 @@ impl Programs for SystemPrograms {
             .find(|program| program.is_file())
     }
 
+    fn command_line(&self) -> Option<CommandLine> {
+        let variable = |name| std::env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
+        let mounted = variable("APPDIR").and_then(|folder| folder.canonicalize().ok());
+        let line = command_line(self.bundled.as_deref()?, variable("APPIMAGE").zip(mounted))?;
+        Path::new(&line.program).is_file().then_some(line)
+    }
+
     fn built_in_plugins(&self) -> Option<PathBuf> {
         let shipped = self.bundled.iter().flat_map(|folder| PLUGINS.map(|path| folder.join(path)));
         std::env::var_os("SENDOFF_PLUGINS").map(PathBuf::from).into_iter().chain(shipped).find(|path| path.is_dir())
@@ -69,6 +76,20 @@ impl Programs for SystemPrograms {
     }
 }
 
+/// `folder` holds the running executable. `app_image` is the file and the folder in which it is mounted, which may be those of
+/// another program, such as the terminal.
+fn command_line(folder: &Path, app_image: Option<(PathBuf, PathBuf)>) -> Option<CommandLine> {
+    // macOS runs a download that was never moved from a random folder, which is gone after it quits
+    if folder.iter().any(|part| part == "AppTranslocation") {
+        return None;
+    }
+    let (program, arguments) = match app_image {
+        Some((file, mounted)) if folder.starts_with(&mounted) => (file, vec!["--command-line".to_owned()]),
+        _ => (folder.join(format!("sendoff{EXE_SUFFIX}")), Vec::new()),
+    };
+    Some(CommandLine { program: program.to_str()?.to_owned(), arguments })
+}
+
 /// Replaces each `%NAME%` that `variable` knows, and keeps the rest, as Windows does.
 #[cfg(any(windows, test))]
 fn expand(text: &str, variable: impl Fn(&str) -> Option<String>) -> String {
@@ -85,6 +106,21 @@ fn expand(text: &str, variable: impl Fn(&str) -> Option<String>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_command_line_is_named_by_a_path_that_lasts() {
+        let app_image = || Some((PathBuf::from("/home/ada/My Apps/Sendoff.AppImage"), PathBuf::from("/tmp/.mount_a")));
+        let inside = command_line(Path::new("/tmp/.mount_a/usr/bin"), app_image()).unwrap();
+        assert_eq!(inside.program, "/home/ada/My Apps/Sendoff.AppImage");
+        assert_eq!(inside.arguments, ["--command-line"]);
+
+        let installed = command_line(Path::new("/usr/bin"), app_image()).unwrap();
+        assert_eq!(Path::new(&installed.program), Path::new("/usr/bin").join(format!("sendoff{EXE_SUFFIX}")));
+        assert_eq!(installed.arguments, [""; 0]);
+
+        let never_moved = Path::new("/private/var/folders/T/AppTranslocation/1/d/Sendoff.app/Contents/MacOS");
+        assert_eq!(command_line(never_moved, None), None);
+    }
 
     #[test]
     fn a_program_is_found_on_the_path_and_nowhere_else() {

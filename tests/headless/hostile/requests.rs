@@ -138,6 +138,7 @@ impl Scene {
             ("dismiss_reply_burst", json!({ "key": "a" })),
             ("list_automation_recipes", json!({})),
             ("export_automation", json!({ "automation": NOBODY })),
+            ("save_claude_bundle", json!({})),
             ("import_automation", json!({ "content": "{}", "persona": NOBODY })),
             ("create_automation_webhook", json!({ "automation": NOBODY })),
             ("get_automation_inbox", json!({})),

@@ -76,7 +76,11 @@ pub enum Task {
     ///
     /// An agent can read the calendar, personas, trends and insights, check a text, and save ideas and drafts. It can't sign off,
     /// approve or send posts, or change automations or settings.
-    Mcp,
+    Mcp {
+        /// Work in this workspace instead of the commands' own: `personal`, or an organisation's id
+        #[arg(long)]
+        workspace: Option<crate::mcp::Workspace>,
+    },
     /// Create, test and package a plug-in
     #[command(subcommand)]
     Plugin(crate::plugin::Task),

@@ -83,7 +83,7 @@ async fn run(arguments: Arguments) -> Outcome {
         }
         Task::Import(import) => import::run(place, ask_passphrase, import).await,
         Task::Serve(arguments) => serve::run(place, ask_passphrase, arguments).await,
-        Task::Mcp => mcp::run(place).await,
+        Task::Mcp { workspace } => mcp::run(place, workspace).await,
         Task::Demo { posts, business } => demo::run(&place, posts, business).await,
     }
 }

@@ -1,7 +1,10 @@
 //! `sendoff mcp`: a Model Context Protocol server on standard input and output.
 
+use std::str::FromStr;
+
 use contract::ApiError;
 use contract::ask::Tool;
+use domain::id::OrganisationId;
 use engine::Host;
 use engine::ports::Place;
 use engine::tools::{INSTRUCTIONS, SHARED, WeekReply, WeekTool, definition, writes};
@@ -16,9 +19,28 @@ use serde_json::Value;
 use crate::outcome::Outcome;
 use crate::{announce, describe, session, unlock};
 
+/// An organisation, or the personal workspace.
+#[derive(Debug, Clone, Copy)]
+pub struct Workspace(Option<OrganisationId>);
+
+impl FromStr for Workspace {
+    type Err = &'static str;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        match text {
+            "personal" => Ok(Self(None)),
+            id => id.parse().map(|id| Self(Some(id))).map_err(|_| "expected `personal` or an organisation's id"),
+        }
+    }
+}
+
 /// Serves until the client closes standard input.
-pub async fn run(place: Place) -> Outcome {
-    let host = match session::open(place, false).await {
+pub async fn run(place: Place, workspace: Option<Workspace>) -> Outcome {
+    let opened = match workspace {
+        Some(Workspace(organisation)) => session::open_in(place, organisation).await,
+        None => session::open(place, false).await,
+    };
+    let host = match opened {
         Ok(host) => host,
         Err(error) => return Outcome::NotOpened(error),
     };

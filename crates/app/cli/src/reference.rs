@@ -61,6 +61,7 @@ const TOPICS: &[(&str, &[&str])] = &[
             "news",
             "questions",
             "ask",
+            "claude_bundle",
             "writers",
             "models",
             "model_setup",

@@ -1,7 +1,7 @@
 use adapters::SystemNotifier;
 use contract::personas::ListPersonas;
 use contract::{ApiError, Code};
-use domain::id::PersonaId;
+use domain::id::{OrganisationId, PersonaId};
 use engine::ports::{Place, Ports};
 use engine::{Host, Launcher, Options};
 
@@ -40,6 +40,17 @@ pub async fn open_or_personal(place: Place, ask: bool) -> Result<Host, ApiError>
     let host = open_any(place, ask).await?;
     let is_open = host.require_chosen_workspace();
     close_unless(host, is_open).await
+}
+
+/// Opens the profile in an organisation or the personal workspace, wherever other scripts work.
+///
+/// # Errors
+/// The profile or that workspace does not open.
+pub async fn open_in(place: Place, organisation: Option<OrganisationId>) -> Result<Host, ApiError> {
+    let host = open_any(place, false).await?;
+    let Err(error) = host.pin_workspace(organisation) else { return Ok(host) };
+    host.shutdown().await;
+    Err(error)
 }
 
 async fn close_unless(host: Host, usable: Result<(), ApiError>) -> Result<Host, ApiError> {

@@ -87,7 +87,8 @@ pub async fn vault(host: &Host, ask: bool) -> Result<(), ApiError> {
 
 /// From the environment, or from the terminal if `ask` allows it.
 pub fn passphrase(ask: bool) -> Result<Option<Zeroizing<String>>, ApiError> {
-    if let Ok(given) = std::env::var(VARIABLE) {
+    // Claude Desktop passes a setting that was left blank as an empty variable
+    if let Some(given) = std::env::var(VARIABLE).ok().filter(|given| !given.is_empty()) {
         return Ok(Some(Zeroizing::new(given)));
     }
     if !ask {

@@ -1,6 +1,7 @@
 //! Lets a model use the other features: Ask, and the tools that it shares with the MCP server.
 
 pub mod ask;
+mod claude_bundle;
 pub mod tools;
 
 // only its handlers are used

@@ -285,6 +285,12 @@ impl Host {
         self.0.options.place.backups.as_deref()
     }
 
+    /// The folder that `--profile` named. `None` for the default profile.
+    pub fn named_profile(&self) -> Option<&Path> {
+        let place = &self.0.options.place;
+        place.backups.is_none().then_some(place.profile.as_path())
+    }
+
     pub fn image_places(&self) -> &Arc<Semaphore> {
         &self.0.image_places
     }

@@ -295,6 +295,11 @@ pub trait Programs: Send + Sync + fmt::Debug {
     /// Where a program of this name lies, if it is installed.
     fn find(&self, name: &str) -> Option<PathBuf>;
 
+    /// How another program starts this installation's `sendoff`. `None` if it is missing, or in a place that won't last.
+    fn command_line(&self) -> Option<CommandLine> {
+        None
+    }
+
     /// The folder of the plug-ins that were installed with Sendoff.
     fn built_in_plugins(&self) -> Option<PathBuf> {
         None
@@ -314,6 +319,13 @@ pub trait Programs: Send + Sync + fmt::Debug {
     fn power(&self) -> Option<&dyn Power> {
         None
     }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct CommandLine {
+    /// An absolute path.
+    pub program: String,
+    pub arguments: Vec<String>,
 }
 
 /// Keeps the computer awake until it is dropped. Dropping it never blocks.

@@ -1,7 +1,7 @@
 //! What the command line needs beside the commands.
 
 use contract::ApiError;
-use domain::id::{AccountId, PostId};
+use domain::id::{AccountId, OrganisationId, PostId};
 use domain::job::{DAY_S, Job, JobState, plus};
 use domain::network::Network;
 use domain::network::options::OptionValue;
@@ -42,6 +42,14 @@ impl Host {
     /// The organisation that scripts work in has left this computer.
     pub async fn require_workspace_of_scripts(&self) -> Result<(), ApiError> {
         self.0.teams().require_workspace_of_scripts().await
+    }
+
+    /// Makes this process alone work in an organisation, or in the personal workspace.
+    ///
+    /// # Errors
+    /// The organisation isn't open on this computer.
+    pub fn pin_workspace(&self, organisation: Option<OrganisationId>) -> Result<(), ApiError> {
+        self.0.teams().pin(organisation)
     }
 
     /// Hold it from looking for [earlier deliveries](Self::earlier_deliveries) until the post is scheduled.

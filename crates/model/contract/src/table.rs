@@ -199,6 +199,7 @@ macro_rules! commands {
             ask::ClearAssistantChat => (), "clear_assistant_chat", Writes[Assistant];
             ask::AcceptProposal => ask::ProposalAccepted, "accept_proposal", Writes[Assistant, Posts, Jobs, Ideas];
             ask::DismissProposal => (), "dismiss_proposal", Writes[Assistant];
+            claude_bundle::SaveClaudeBundle => claude_bundle::ClaudeBundleSaved, "save_claude_bundle", Reads[];
             models::GetAssistant => models::Assistant, "get_assistant", Reads[Assistant, Documents];
             models::ListModels => models::Models, "list_models", Reads[];
             models::FindModelServers => Vec<models::ModelServer>, "find_model_servers", Reads[];

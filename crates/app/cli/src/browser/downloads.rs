@@ -29,6 +29,7 @@ pub fn field_of(command: &str) -> Option<&'static str> {
     match command {
         contract::program::ExportAll::NAME
         | contract::vault::SaveRecoveryKey::NAME
+        | contract::claude_bundle::SaveClaudeBundle::NAME
         | contract::export::ExportPosts::NAME
         | contract::client_reviews::ExportReview::NAME
         | contract::reports::ExportReport::NAME

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use std::sync::{Arc, Mutex, PoisonError, RwLock};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError, RwLock};
 
 use contract::{ApiError, Code};
 use domain::id::{AccountId, OrganisationId, PersonId};
@@ -74,6 +74,8 @@ pub struct Teams {
     shown: RwLock<Option<OrganisationId>>,
     /// This process is a command or an agent's server, not the window or `serve`.
     is_script: bool,
+    /// The workspace that this script named for itself.
+    pinned: OnceLock<Option<OrganisationId>>,
     /// Held while the lists are changed.
     changing: tokio::sync::Mutex<()>,
 }
@@ -83,6 +85,7 @@ impl Teams {
         Self {
             own,
             is_script,
+            pinned: OnceLock::new(),
             links: Mutex::default(),
             open: RwLock::default(),
             shown: RwLock::default(),
@@ -295,11 +298,7 @@ impl Teams {
 
     /// Shows a profile from now on, and at the next start. Scripts follow only a script's choice.
     pub async fn show(&self, organisation: Option<OrganisationId>) -> Result<(), ApiError> {
-        if let Some(organisation) = organisation
-            && self.engine(organisation).is_none()
-        {
-            return Err(ApiError::new(Code::NotFound, "This organisation is not on this computer."));
-        }
+        self.require_open(organisation)?;
         if self.is_script {
             self.keep(OF_SCRIPTS, &organisation).await?;
         } else {
@@ -307,6 +306,20 @@ impl Teams {
         }
         self.keep(SHOWN, &organisation).await?;
         *self.shown.write().unwrap_or_else(PoisonError::into_inner) = organisation;
+        Ok(())
+    }
+
+    /// Makes this process work in a workspace, and leaves other scripts where they are. Call it once, at the start.
+    pub fn pin(&self, organisation: Option<OrganisationId>) -> Result<(), ApiError> {
+        self.require_open(organisation)?;
+        *self.shown.write().unwrap_or_else(PoisonError::into_inner) = *self.pinned.get_or_init(|| organisation);
+        Ok(())
+    }
+
+    fn require_open(&self, organisation: Option<OrganisationId>) -> Result<(), ApiError> {
+        if organisation.is_some_and(|organisation| self.engine(organisation).is_none()) {
+            return Err(ApiError::new(Code::NotFound, "This organisation is not on this computer."));
+        }
         Ok(())
     }
 
@@ -354,9 +367,17 @@ impl Teams {
         Ok(organisation)
     }
 
+    /// Where commands and agents work. `None`: the personal workspace.
+    pub async fn workspace_of_scripts(&self) -> Result<Option<OrganisationId>, ApiError> {
+        match self.pinned.get() {
+            Some(pinned) => Ok(*pinned),
+            None => Ok(self.of_scripts().await?.0),
+        }
+    }
+
     /// Fails if scripts work in an organisation that has left this computer. What they write would go to the personal workspace.
     pub async fn require_workspace_of_scripts(&self) -> Result<(), ApiError> {
-        let (Some(organisation), _) = self.of_scripts().await? else { return Ok(()) };
+        let Some(organisation) = self.workspace_of_scripts().await? else { return Ok(()) };
         if self.teams().await?.iter().any(|team| team.organisation == organisation) {
             return Ok(());
         }
