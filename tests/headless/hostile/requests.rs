@@ -262,6 +262,7 @@ impl Scene {
             ("connect_provider", json!({ "key": "k", "job": 1 })),
             ("list_models", json!({ "key": "k" })),
             ("suggest_text", json!({ "task": "shorten", "text": "T", "persona": NOBODY, "job": 1 })),
+            ("get_chat_request", json!({ "command": { "suggest_text": { "task": "shorten", "text": "T" } } })),
             ("preview_prompt", json!({ "request": { "text": "T", "source": { "title": "T" }, "max_characters": 9 } })),
             ("watch_model_job", json!({ "job": 1, "after": 0 })),
             ("cancel_model_job", json!({ "job": 1 })),

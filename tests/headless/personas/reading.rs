@@ -91,6 +91,7 @@ fn no_reading_command_shows_another_personas_part_of_the_sample() {
         "get_campaign_results" => json!({ "campaign": campaign }),
         "export_posts" => json!({ "filter": {}, "format": "table" }),
         "export_report" => json!({ "format": "csv" }),
+        "get_chat_request" => json!({ "command": { "export_report": {} } }),
         _ => json!({}),
     };
     let read = |persona: &Value, name: &str| {

@@ -65,6 +65,7 @@ const TOPICS: &[(&str, &[&str])] = &[
             "writers",
             "models",
             "model_setup",
+            "chat_request",
         ],
     ),
     (

@@ -1,6 +1,7 @@
 //! The engine: use cases, the publisher and everything that needs more than one record. It knows the world only through
 //! [`ports`], and it changes state only by mutations that [`domain::apply`] decides.
 
+mod chat_request;
 mod connection_check;
 mod dispatch;
 mod features;
@@ -19,7 +20,7 @@ pub use self::host::{Host, Launcher};
 pub use self::scripts::Wanted;
 
 // only their handlers are used
-use {engine_cards as _, engine_import as _, engine_phone as _, engine_planning as _, engine_reports as _};
+use {engine_cards as _, engine_import as _, engine_phone as _, engine_planning as _};
 
 /// The sample workspaces.
 pub mod sample {

@@ -11,6 +11,7 @@ pub mod ask;
 mod brief;
 pub mod by_rules;
 mod changes;
+pub mod chat;
 pub mod check;
 pub mod items;
 pub mod lessons;

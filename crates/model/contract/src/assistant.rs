@@ -45,6 +45,9 @@ pub struct SuggestText {
     pub link_tags: Option<LinkTags>,
     /// A number of the caller's choice, for `watch_model_job` and `cancel_model_job`.
     pub job: Option<u32>,
+    /// A chat's reply to `get_chat_request`. It is checked like a model's answer, and no model is asked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub answer: Option<String>,
 }
 
 impl SuggestText {

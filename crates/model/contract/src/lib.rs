@@ -22,6 +22,7 @@ pub mod calendar;
 pub mod campaigns;
 pub mod cards;
 pub mod changes;
+pub mod chat_request;
 pub mod claude_bundle;
 pub mod client_reviews;
 pub mod client_stops;

@@ -349,6 +349,14 @@ pub enum ModelFault {
     NoTools,
     #[error("This proposal is out of date, because the post has changed. Ask again.")]
     ProposalOutdated,
+    #[error("This is Sendoff’s request. Send it in your chat, and paste the chat’s answer here.")]
+    PastedRequest,
+    #[error("This isn’t the answer to this request. Copy the chat’s whole answer, with its BEGIN and END lines.")]
+    PastedOther,
+    #[error("The answer didn’t pass Sendoff’s checks, so it wasn’t used. Ask for another one.")]
+    FailedChecks,
+    #[error("This report has no figures to summarise. Choose another period, or turn the summary off.")]
+    NoFigures,
     #[error("Your ChatGPT plan’s limit is used up. See chatgpt.com/settings/usage, or copy and paste instead.")]
     PlanLimit,
     #[error(
@@ -392,7 +400,7 @@ impl From<ModelFault> for ApiError {
             F::RateLimited | F::NoCredit => Code::RateLimited,
             F::ContextFull | F::UnknownModel | F::NoVision | F::Refused | F::DidNotStart => Code::ModelFailed,
             F::Blocked | F::NotChat | F::NoTools | F::OnlyThinking => Code::ModelFailed,
-            F::BadAnswer | F::Checksum => Code::BadAnswer,
+            F::BadAnswer | F::Checksum | F::FailedChecks => Code::BadAnswer,
             F::PlanLimit => Code::RateLimited,
             F::PlanNotEligible | F::PlanNotGranted | F::LoginEnded => Code::WrongCredentials,
             F::SignInDeclined | F::SignInFailed => Code::SignInEnded,
@@ -401,6 +409,7 @@ impl From<ModelFault> for ApiError {
             F::Cancelled => Code::Stopped,
             F::NoRuntime => Code::ProgramMissing,
             F::NotGguf | F::BadUrl | F::NoText | F::LongText => Code::BadRequest,
+            F::PastedRequest | F::PastedOther | F::NoFigures => Code::BadRequest,
         };
         Self { model: Some(fault), ..Self::new(code, fault.to_string()) }
     }

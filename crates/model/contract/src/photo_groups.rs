@@ -152,6 +152,9 @@ pub struct SuggestPhotoLine {
     /// A number of the caller's choice, for `watch_model_job` and `cancel_model_job`.
     #[serde(default)]
     pub job: Option<u32>,
+    /// A chat's reply to `get_chat_request`. It is checked like a model's answer, and no model is asked.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub answer: Option<String>,
 }
 
 /// Deletes a group, and takes its unused photos out of the library.

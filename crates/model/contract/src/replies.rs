@@ -193,6 +193,9 @@ pub struct DraftReply {
     pub instruction: String,
     /// As in `suggest_text`.
     pub job: Option<u32>,
+    /// A chat's reply to `get_chat_request`. It is checked like a model's answer, and no model is asked.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub answer: Option<String>,
 }
 
 /// Likes or hides a message, or blocks its author. Needs a connection, and the account's login on this computer.

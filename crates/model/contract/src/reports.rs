@@ -6,6 +6,8 @@ use domain::id::{DocumentId, MediaId, PersonaId};
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
+use crate::ApiError;
+
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ReportFormat {
@@ -31,6 +33,9 @@ pub struct ExportReport {
     pub from: Option<Date>,
     /// The last day; today by default.
     pub to: Option<Date>,
+    /// A chat's reply to `get_chat_request`, for the summary. If it fails the checks, nothing is written.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub answer: Option<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,6 +48,9 @@ pub struct ExportedReport {
     pub pages: Option<u32>,
     /// What the report lacks and why, in the user's language: the summary, the logo, or a font for some characters.
     pub warnings: Vec<String>,
+    /// Why the model wrote no summary.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub summary_error: Option<ApiError>,
 }
 
 /// Draws one page of the PDF that these settings would export, without the assistant's summary. Nothing is written.

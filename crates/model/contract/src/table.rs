@@ -158,6 +158,7 @@ macro_rules! commands {
             audiences::SaveVoice => program::Saved, "save_voice", Writes[Documents];
             assistant::SuggestText => assistant::Suggestions, "suggest_text", Writes[];
             assistant::PreviewPrompt => String, "preview_prompt", Reads[];
+            chat_request::GetChatRequest => chat_request::ChatRequest, "get_chat_request", Reads[];
             assistant::WatchModelJob => Option<assistant::Progress>, "watch_model_job", Reads[];
             assistant::CancelModelJob => (), "cancel_model_job", Writes[];
             assistant::PlanWeek => assistant::WeekPlan, "plan_week", Writes[];

@@ -46,8 +46,12 @@ pub fn Assist(props: &Props) -> Html {
     let model = assistant.as_ref().and_then(|assistant| assistant.model.as_ref());
     let instruction = use_state_eq(String::new);
     let stage = use_state(|| Stage::Idle);
-    let request =
-        Rc::new(DraftReply { conversation: props.conversation, instruction: (*instruction).clone(), job: None });
+    let request = Rc::new(DraftReply {
+        conversation: props.conversation,
+        instruction: (*instruction).clone(),
+        job: None,
+        answer: None,
+    });
     let has_model = model.is_some();
     let write =
         setter(&stage).reform(move |()| if has_model { Stage::Writing(request.clone()) } else { Stage::Waiting });

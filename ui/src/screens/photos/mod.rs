@@ -209,7 +209,8 @@ struct AskingProps {
 fn Asking(props: &AskingProps) -> Html {
     let texts = use_texts();
     let ondone = props.ondone.reform(|answer: Result<String, ApiError>| answer.err());
-    let _progress = use_job(props.group, |group, job| SuggestPhotoLine { group: *group, job: Some(job) }, ondone);
+    let _progress =
+        use_job(props.group, |group, job| SuggestPhotoLine { group: *group, job: Some(job), answer: None }, ondone);
     html! { <span class="sm" role="status">{ texts.photos.suggesting() }</span> }
 }
 

@@ -104,6 +104,10 @@ impl AssistantTexts {
             ModelFault::OnlyThinking => self.fault_only_thinking(),
             ModelFault::SampleVault => self.fault_sample_vault(),
             ModelFault::NoText => self.fault_no_text(),
+            ModelFault::PastedRequest => self.fault_pasted_request(),
+            ModelFault::PastedOther => self.fault_pasted_other(),
+            ModelFault::FailedChecks => self.fault_failed_checks(),
+            ModelFault::NoFigures => self.fault_no_figures(),
             ModelFault::LongText => self.fault_long_text(),
         }
     }

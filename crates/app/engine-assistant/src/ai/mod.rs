@@ -11,7 +11,7 @@ pub mod jobs;
 pub mod model;
 mod model_setup;
 mod rating;
-mod reply;
+pub mod reply;
 mod runtime;
 mod speech;
 pub mod suggest;

@@ -5,6 +5,7 @@ use contract::replies::DraftReply;
 use contract::{ApiError, Code};
 use domain::inbox::Message;
 use engine_core::dispatch::{Call, handler};
+use engine_core::engine::Engine;
 use engine_inbox::access::conversation_to_change;
 use engine_inbox::replies::form::open;
 use engine_inbox::replies::persona;
@@ -16,12 +17,15 @@ const CONTEXT: (usize, usize) = (5, 1_000);
 
 #[handler]
 async fn draft_reply(call: &Call, command: DraftReply) -> Result<Suggestions, ApiError> {
-    let engine = &call.engine;
+    suggest(&call.engine, task(&call.engine, command).await?).await
+}
+
+pub async fn task(engine: &Engine, command: DraftReply) -> Result<SuggestText, ApiError> {
     conversation_to_change(engine, command.conversation).await?;
     let (account, history, to) = open(engine, command.conversation).await?;
     let gone = || ApiError::new(Code::NotFound, engine.texts().replies.message_deleted());
     let (used, limit) = to.count(&account, &to.content(&account, "", Vec::new()));
-    let request = SuggestText {
+    Ok(SuggestText {
         task: Task::Reply,
         text: transcript(&history.messages).ok_or_else(gone)?,
         instruction: command.instruction,
@@ -29,9 +33,9 @@ async fn draft_reply(call: &Call, command: DraftReply) -> Result<Suggestions, Ap
         accounts: vec![account.id],
         max_characters: limit.checked_sub(used.saturating_add(1)),
         job: command.job,
+        answer: command.answer,
         ..SuggestText::default()
-    };
-    suggest(engine, request).await
+    })
 }
 
 /// Ends with the message to answer. Each message is one line, so none can pose as another.

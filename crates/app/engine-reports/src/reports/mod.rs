@@ -10,6 +10,8 @@ mod sheets;
 
 use std::path::Path;
 
+use contract::assistant::SuggestText;
+use contract::models::ModelFault;
 use contract::program::Saved;
 use contract::reports::{
     DeleteReportPreset, ExportReport, ExportedReport, GetReportDefaults, ListReportPresets, OpenReport, PreviewReport,
@@ -40,7 +42,7 @@ pub struct RenderedReport {
 /// The PDF of a saved preset, for its period as of today.
 pub async fn render_report_preset(engine: &Engine, preset: DocumentId) -> Result<RenderedReport, ApiError> {
     let settings = report_preset(engine, preset).await?;
-    let rendered = render(engine, &settings, (None, None), ReportFormat::Pdf).await?;
+    let rendered = render(engine, &settings, (None, None), ReportFormat::Pdf, None).await?;
     Ok(RenderedReport { file_name: rendered.file_name, title: rendered.title, pdf: rendered.bytes })
 }
 
@@ -48,10 +50,8 @@ async fn report_preset(engine: &Engine, preset: DocumentId) -> Result<ReportPres
     Ok(engine.document::<ReportPreset>(preset).await?.ok_or(Reject::NotFound)?.text)
 }
 
-#[handler]
-async fn export_report(call: &Call, command: ExportReport) -> Result<ExportedReport, ApiError> {
-    let ExportReport { format, preset, settings, persona, from, to } = command;
-    let mut settings = match (preset, settings) {
+async fn settings_of(call: &Call, command: &ExportReport) -> Result<ReportPreset, ApiError> {
+    let mut settings = match (command.preset, command.settings.clone()) {
         (Some(_), Some(_)) => {
             return Err(ApiError::new(Code::BadRequest, "Give `preset` or `settings`, not both."));
         }
@@ -60,8 +60,21 @@ async fn export_report(call: &Call, command: ExportReport) -> Result<ExportedRep
             settings.unwrap_or_default().checked_for_export().map_err(|error| Reject::Field { error })?
         }
     };
-    settings.persona = persona.or(settings.persona).or(call.persona());
-    let rendered = render(&call.engine, &settings, (from, to), format).await?;
+    settings.persona = command.persona.or(settings.persona).or(call.persona());
+    Ok(settings)
+}
+
+/// What `export_report` asks for its summary.
+pub async fn summary_task(call: &Call, command: &ExportReport) -> Result<SuggestText, ApiError> {
+    let settings = settings_of(call, command).await?;
+    let task = render::summary_task(&call.engine, &settings, (command.from, command.to)).await?;
+    task.ok_or_else(|| ModelFault::NoFigures.into())
+}
+
+#[handler]
+async fn export_report(call: &Call, command: ExportReport) -> Result<ExportedReport, ApiError> {
+    let settings = settings_of(call, &command).await?;
+    let rendered = render(&call.engine, &settings, (command.from, command.to), command.format, command.answer).await?;
     let documents = call.host.documents();
     let path =
         engine_planning::export::save(documents, FOLDER, call.engine.now(), rendered.file_name, rendered.bytes).await?;
@@ -73,6 +86,7 @@ async fn export_report(call: &Call, command: ExportReport) -> Result<ExportedRep
         posts,
         pages: rendered.pages,
         warnings: rendered.warnings,
+        summary_error: rendered.summary_error,
     })
 }
 

@@ -6,6 +6,7 @@ use contract::ApiError;
 use contract::analytics::{Filter, GetInsights, Insights, Interval};
 use contract::assistant::{SuggestText, Task};
 use contract::inbox_insights::{GetInboxInsights, InboxInsights};
+use contract::models::ModelFault;
 use contract::posts::ImageSize;
 use contract::reports::{ReportFormat, ReportPreview};
 use domain::document::report_preset::{Paper, ReportPreset};
@@ -50,6 +51,7 @@ pub(super) struct Rendered {
     pub insights: Insights,
     pub pages: Option<u32>,
     pub warnings: Vec<String>,
+    pub summary_error: Option<ApiError>,
 }
 
 struct Renderer<'a> {
@@ -64,7 +66,10 @@ struct Renderer<'a> {
     /// Whose brand the report carries, and its name.
     persona: Option<PersonaId>,
     client: Option<String>,
+    /// A chat's reply, which has the summary.
+    answer: Option<String>,
     warnings: Vec<String>,
+    summary_error: Option<ApiError>,
 }
 
 /// `from` and `to` replace the period of the settings.
@@ -74,17 +79,40 @@ pub(super) async fn render(
     settings: &ReportPreset,
     days: (Option<Date>, Option<Date>),
     format: ReportFormat,
+    answer: Option<String>,
 ) -> Result<Rendered, ApiError> {
-    let mut renderer = gather(engine, settings, days, format).await?;
+    let mut renderer = Renderer { answer, ..gather(engine, settings, days, format).await? };
     let (bytes, pages, extension) = match format {
         ReportFormat::Pdf => renderer.pdf().await.map(|(bytes, pages)| (bytes, Some(pages), "pdf"))?,
         ReportFormat::Csv => (renderer.spreadsheet(false).await?, None, "csv"),
         ReportFormat::Xlsx => (renderer.spreadsheet(true).await?, None, "xlsx"),
     };
-    let Renderer { title, insights, client, warnings, .. } = renderer;
+    let Renderer { title, insights, client, warnings, summary_error, .. } = renderer;
     let name = slug(&format!("{} {title}", client.unwrap_or_default()));
     let file_name = format!("{name}{}-{}.{extension}", insights.period.from, insights.period.to);
-    Ok(Rendered { title, file_name, bytes, insights, pages, warnings })
+    Ok(Rendered { title, file_name, bytes, insights, pages, warnings, summary_error })
+}
+
+/// What the writer of the summary is asked. `None` if the report has no figures.
+#[boxed::boxed]
+pub(super) async fn summary_task(
+    engine: &Engine,
+    settings: &ReportPreset,
+    days: (Option<Date>, Option<Date>),
+) -> Result<Option<SuggestText>, ApiError> {
+    let renderer = gather(engine, settings, days, ReportFormat::Pdf).await?;
+    let content = Content {
+        t: renderer.t,
+        settings,
+        insights: &renderer.insights,
+        activity: &renderer.activity,
+        zone: &renderer.zone,
+        demographics: &[],
+        pictures: &BTreeMap::new(),
+        inbox: &renderer.inbox().await?,
+        campaigns: &reported_campaigns(engine, renderer.insights.period, &renderer.filter).await?,
+    };
+    Ok((!content.is_empty()).then(|| renderer.summary_task(&content)))
 }
 
 #[boxed::boxed]
@@ -128,7 +156,21 @@ async fn gather<'a>(
 
     let title = if settings.title.is_empty() { t.title() } else { settings.title.as_str() }.to_owned();
     let warnings = Vec::from_iter(insights.missing().map(|missing| missing.text.clone()));
-    Ok(Renderer { engine, t, settings, title, filter, insights, activity, zone, persona, client, warnings })
+    Ok(Renderer {
+        engine,
+        t,
+        settings,
+        title,
+        filter,
+        insights,
+        activity,
+        zone,
+        persona,
+        client,
+        answer: None,
+        warnings,
+        summary_error: None,
+    })
 }
 
 /// Letters and digits, with a hyphen after each word.
@@ -216,10 +258,15 @@ impl Renderer<'_> {
             campaigns: &campaigns,
         };
         let mut summary = None;
-        if settings.summary && !content.is_empty() {
+        if (settings.summary || self.answer.is_some()) && !content.is_empty() {
             match self.summarise(&content).await {
                 Ok(written) => summary = Some(written),
-                Err(reason) => self.warnings.push(t.no_summary(&reason)),
+                Err(error) if self.answer.is_some() => return Err(error),
+                Err(error) => {
+                    let is_unchecked = error.model == Some(ModelFault::FailedChecks);
+                    self.warnings.push(t.no_summary(if is_unchecked { t.unchecked_summary() } else { &error.message }));
+                    self.summary_error = Some(error);
+                }
             }
         }
         let brand = crate::brand::brand(engine).await?;
@@ -278,23 +325,28 @@ impl Renderer<'_> {
     }
 
     /// The model sees only the key figures as they are printed, and the assistant refuses any other number.
-    async fn summarise(&self, content: &Content<'_>) -> Result<(String, String), String> {
+    fn summary_task(&self, content: &Content<'_>) -> SuggestText {
         let period = self.t.period(self.insights.period.from, self.insights.period.to);
         let facts = content.key_figures().into_iter().map(|figure| match figure.change.is_empty() {
             true => format!("{}: {}", figure.label, figure.value),
             false => format!("{}: {} ({})", figure.label, figure.value, figure.change),
         });
-        let request = SuggestText {
+        SuggestText {
             task: Task::Summarise,
             text: std::iter::once(period).chain(facts).collect::<Vec<_>>().join("\n"),
             persona: self.settings.persona,
             language: self.t.root().language.code().parse().ok(),
             max_characters: Some(SUMMARY_CHARACTERS),
+            answer: self.answer.clone(),
             ..SuggestText::default()
-        };
-        let answer = suggest(self.engine, request).await.map_err(|error| error.message)?;
+        }
+    }
+
+    /// The text and its model.
+    async fn summarise(&self, content: &Content<'_>) -> Result<(String, String), ApiError> {
+        let answer = suggest(self.engine, self.summary_task(content)).await?;
         let passed = answer.suggestions.into_iter().find(|suggestion| suggestion.is_clean());
-        passed.map(|suggestion| (suggestion.text, answer.model)).ok_or_else(|| self.t.unchecked_summary().to_owned())
+        passed.map(|suggestion| (suggestion.text, answer.model)).ok_or_else(|| ModelFault::FailedChecks.into())
     }
 }
 

@@ -66,6 +66,11 @@ impl Open {
         }
     }
 
+    fn line_task(&self) -> SuggestText {
+        let media = self.usable().first().copied();
+        SuggestText { task: Task::AltText, persona: self.group.persona, media, ..SuggestText::default() }
+    }
+
     /// Keeps the alt texts that exist.
     async fn add_alt(&mut self, photos: &[MediaId], alt: &str) -> Result<(), ApiError> {
         for file in &self.files {
@@ -173,14 +178,19 @@ fn as_sentence(line: &str) -> String {
     start.chain(line.chars().skip(capitals)).chain(is_open.then_some('.')).collect()
 }
 
+/// What `suggest_photo_line` asks for.
+pub async fn line_task(call: &Call, group: DocumentId) -> Result<SuggestText, ApiError> {
+    Ok(Open::load(call, group).await?.line_task())
+}
+
 #[handler]
 async fn suggest_photo_line(call: &Call, command: SuggestPhotoLine) -> Result<String, ApiError> {
     let mut open = Open::load(call, command.group).await?;
-    let (media, mut group) = (open.usable().first().copied(), open.group.clone());
-    let request =
-        SuggestText { task: Task::AltText, persona: group.persona, media, job: command.job, ..SuggestText::default() };
+    let request = SuggestText { job: command.job, answer: command.answer, ..open.line_task() };
+    let media = request.media;
+    let mut group = open.group.clone();
     let answer = suggest(&call.engine, request).await?;
-    let passed = answer.suggestions.iter().find(|suggestion| suggestion.ok).ok_or(ModelFault::BadAnswer)?;
+    let passed = answer.suggestions.iter().find(|suggestion| suggestion.ok).ok_or(ModelFault::FailedChecks)?;
     group.suggestion = shortened(&passed.text, PhotoGroup::LINE_MAX);
     group.model = shortened(&answer.model, Draft::MODEL_MAX);
     open.add_alt(media.as_slice(), &group.suggestion).await?;

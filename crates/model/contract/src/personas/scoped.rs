@@ -40,6 +40,7 @@ const FOLLOWING: &[&str] = &[
     ask::ClearAssistantChat::NAME,
     ask::GetAssistantChat::NAME,
     assistant::PlanWeek::NAME,
+    chat_request::GetChatRequest::NAME,
     attachments::ImportAttachment::NAME,
     attachments::SaveVideoFrame::NAME,
     audiences::ListAudiences::NAME,
