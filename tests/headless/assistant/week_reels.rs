@@ -175,7 +175,7 @@ fn a_planned_reel_asks_its_questions_and_reaches_each_network_once() {
 
 #[test]
 #[ignore = "full suite"]
-fn a_reel_is_made_in_a_size_that_x_takes_without_premium() {
+fn only_x_without_premium_gets_a_smaller_copy_of_a_reel() {
     const NETWORKS: [Network; 2] = [Network::Instagram, Network::X];
     let scene = bakery(&[]);
     let server = ServiceServer::start(Service::Zernio);
@@ -188,8 +188,28 @@ fn a_reel_is_made_in_a_size_that_x_takes_without_premium() {
 
     let state = rendered(&scene);
     assert_eq!(state["is"], "done", "{state}");
-    let video = scene.ask("get_media", json!({ "media": state["video"] }))["media"].take();
-    assert_eq!(json!([video["width"], video["height"], holds(&scene)]), json!([720, 1_280, []]));
+    assert_eq!(holds(&scene), json!([]));
+    let post = drafts(&scene.laptop)[0]["post"].clone();
+    let shown = |network: &str| {
+        let accounts = scene.ask("list_accounts", json!({}));
+        let account = &list(&accounts).iter().find(|one| one["account"]["network"] == network).unwrap()["account"];
+        let draft = scene.ask("get_post", json!({ "post": post }))["post"]["draft"].take();
+        let target = list(&draft["targets"]).iter().find(|target| target["account"] == account["id"]).unwrap();
+        let content = if target["variant"].is_null() { &draft["base"] } else { &target["variant"] };
+        scene.ask("get_media", json!({ "media": content["parts"][0]["images"][0]["media"] }))["media"].take()
+    };
+    let sizes = || ["instagram", "x"].map(shown).map(|video| json!([video["width"], video["height"]]));
+    assert_eq!(sizes(), [json!([1_080, 1_920]), json!([720, 1_280])]);
+
+    let first = shown("x");
+    let mut script = scene.ask("get_reel", json!({ "post": post }))["script"].take();
+    script["scenes"][1]["line"] = json!("The dough comes first");
+    scene.ask("make_reel", json!({ "post": post, "script": script }));
+    assert_eq!(sizes(), [json!([1_080, 1_920]), json!([720, 1_280])]);
+    assert_ne!(shown("x")["id"], first["id"], "the copy follows a correction");
+
+    scene.ask("remove_reel", json!({ "post": post }));
+    assert!(["instagram", "x"].map(shown).iter().all(|file| file["video"].is_null()));
 }
 
 #[test]

@@ -126,6 +126,7 @@ async fn remove_reel(call: &Call, command: RemoveReel) -> Result<PictureChanged,
     job::cancel(&call.engine, command.post).await?;
     last::remember(&call.engine, command.post, &reel).await?;
     let mut swap = Swap::new(to);
+    made::drop_copies(&call.engine, &mut swap, &reel).await?;
     place::take_out(&mut swap.to.draft, &swap.to.accounts, &reel);
     swap.retire_if_unused(reel.video);
     // the look or the brand may have changed while the post showed its Reel

@@ -20,7 +20,7 @@ use engine_core::host::Host;
 use engine_media::videos::ffmpeg;
 use futures::channel::oneshot;
 
-use super::made::{Made, remove_unstored, shown_by};
+use super::made::{Made, Sizes, drop_copies, remove_unstored, shown_by};
 use super::renders::{self, Running};
 use super::wishes::{self, Claim, Wish, Wishes};
 use super::{draw, place, script};
@@ -127,15 +127,23 @@ fn spawn(call: Call, wish: Wish, claim: Option<Claim>) -> Ending {
 #[boxed::boxed]
 async fn run(call: &Call, wish: &Wish, running: &Running) -> Result<RenderState, ApiError> {
     let engine = &call.engine;
+    let mut files = Vec::new();
     let rendering = async {
-        let persona_look = looks::of(call).await?;
+        let look = wish.look.unwrap_or(looks::of(call).await?);
         // a post that is gone is noticed when the video is delivered
         let to = Destination::of(call, wish.render.post, &[]).await;
-        let long_side = to.map_or(u32::MAX, |to| place::long_side(&to.draft, &to.accounts));
-        draw::render(call, running, &wish.render.script, wish.look.unwrap_or(persona_look), long_side).await
+        let sides = to.map(|to| place::long_sides(&to.draft, &to.accounts)).unwrap_or_default();
+        let largest = sides.last().copied().filter(|_| wish.joining.is_empty()).unwrap_or(u32::MAX);
+        let main = draw::render(call, running, &wish.render.script, look, largest).await?;
+        files.extend(main.files());
+        let smaller = match sides.first().filter(|side| **side < main.video.height) {
+            Some(side) => Some(draw::render(call, running, &wish.render.script, look, *side).await?),
+            None => None,
+        };
+        files.extend(smaller.iter().flat_map(Made::files));
+        Ok(Sizes { main, smaller })
     };
     let made = rendering.await;
-    let files = Vec::from_iter(made.iter().flat_map(Made::files));
     let state = settle(call, wish, running, made).await;
     // the same script gives the same files, which another process may be about to store
     let is_same = |other: &Wish| {
@@ -154,7 +162,7 @@ async fn settle(
     call: &Call,
     wish: &Wish,
     running: &Running,
-    made: Result<Made, ApiError>,
+    made: Result<Sizes, ApiError>,
 ) -> Result<RenderState, ApiError> {
     let engine = &call.engine;
     // while they are open, nobody supersedes or withdraws this wish
@@ -223,7 +231,8 @@ async fn own_alt(engine: &Engine, post: &Post, earlier: Option<&Reel>) -> Result
 
 /// Puts the video into the post, or else only into the library.
 #[boxed::boxed]
-async fn deliver(call: &Call, wish: &Wish, mut made: Made) -> Result<RenderState, ApiError> {
+async fn deliver(call: &Call, wish: &Wish, sizes: Sizes) -> Result<RenderState, ApiError> {
+    let Sizes { main: mut made, smaller } = sizes;
     let engine = &call.engine;
     let video = made.video.id;
     let Some(id) = wish.render.post else {
@@ -239,11 +248,14 @@ async fn deliver(call: &Call, wish: &Wish, mut made: Made) -> Result<RenderState
         return Ok(RenderState::PostChanged { video });
     };
     let mut earlier = shown_by(engine, &post.draft).await?;
+    if let Some(earlier) = &earlier {
+        drop_copies(engine, &mut swap, earlier).await?;
+    }
     if let Some(borrowed) = earlier.as_mut().filter(|reel| !reel.has_way_back(id)) {
         (borrowed.replaced, borrowed.replaced_for) = (Vec::new(), BTreeMap::new());
     }
     made.reel.post = Some(id);
-    (made.reel.replaced, made.reel.replaced_for) = place::replaced(&post.draft, earlier.as_ref());
+    (made.reel.replaced, made.reel.replaced_for) = place::replaced(&swap.to.draft, earlier.as_ref());
     swap.undo.extend(made.store(engine).await?);
     let mut known = engine.accounts().await?;
     let mut joining = wish.joining.clone();
@@ -254,6 +266,11 @@ async fn deliver(call: &Call, wish: &Wish, mut made: Made) -> Result<RenderState
     let image = Image { media: video, alt };
     place::join(&mut swap.to.draft, joining, &image);
     place::put(&mut swap.to.draft, &swap.to.accounts, &image, &made.reel, earlier.as_ref());
+    if let Some(mut smaller) = smaller {
+        smaller.reel = Reel { video: smaller.reel.video, cover: smaller.reel.cover, ..made.reel.clone() };
+        swap.undo.extend(smaller.store(engine).await?);
+        place::give_smaller(&mut swap.to.draft, &swap.to.accounts, &made.reel, made.video.height, &smaller.reel);
+    }
     let reason = if wish.render.planned {
         Reason::Plan
     } else if script::proposed(engine, &post.draft).await?.script.lines().eq(wish.render.script.lines()) {
@@ -287,7 +304,7 @@ pub(crate) async fn remake(
     wishes::refuse_while_rendering(engine, post.as_slice()).await?;
     let render = new_render(engine, post, old.persona, script)?;
     let running = Running::begin(engine, render.clone());
-    let long_side = place::long_side(&swap.to.draft, &swap.to.accounts);
+    let long_side = place::long_side_of(&swap.to.draft, &swap.to.accounts, old);
     let mut made = draw::render(call, &running, &render.script, look, long_side).await?;
     made.reel.post = old.post;
     made.reel.replaced.clone_from(&old.replaced);

@@ -13,7 +13,9 @@ use engine_core::engine::{Engine, History, Note};
 use engine_core::errors::storage;
 use engine_media::images;
 
+use super::place;
 use super::wishes::pictures_of;
+use crate::swap::Swap;
 
 /// Its files are on disk, but nothing refers to them yet.
 pub(super) struct Made {
@@ -21,6 +23,12 @@ pub(super) struct Made {
     pub cover: Media,
     pub reel: Reel,
     pub warnings: Vec<CardWarning>,
+}
+
+/// A post's Reel, and a copy for the accounts that can't take its size. The copy is a Reel too, so it follows every correction.
+pub(super) struct Sizes {
+    pub main: Made,
+    pub smaller: Option<Made>,
 }
 
 impl Made {
@@ -111,4 +119,16 @@ pub async fn shown_by(engine: &Engine, draft: &Draft) -> Result<Option<Reel>, Ap
     let reels = all_shown_by(engine, draft).await?;
     let position = |reel: &Reel| crate::swap::images(draft).position(|image| Some(image.media) == reel.video);
     Ok(reels.into_iter().min_by_key(position))
+}
+
+/// Shows the Reel itself in place of its copies, so that all accounts lose or replace it together.
+#[boxed::boxed]
+pub(super) async fn drop_copies(engine: &Engine, swap: &mut Swap, reel: &Reel) -> Result<(), ApiError> {
+    for other in all_shown_by(engine, &swap.to.draft).await? {
+        if other.video != reel.video && other.script == reel.script {
+            place::swap(&mut swap.to.draft, &other, reel);
+            swap.retire_if_unused(other.video);
+        }
+    }
+    Ok(())
 }

@@ -72,17 +72,24 @@ fn stays_without(content: &Content, accounts: &[Account], id: Option<AccountId>,
     had_pictures && pictures(content).is_empty() && !needs_video(accounts, id)
 }
 
-/// The longest side that all who would get the draft's Reel take.
-///
-/// They share one video. A smaller copy for one of them wouldn't follow the Reel's corrections.
-pub(super) fn long_side(draft: &Draft, accounts: &[Account]) -> u32 {
+fn side_limit(account: &Account) -> u32 {
+    account.rules().limit(Rule::VideoLongSide)
+}
+
+/// The longest side that each account takes which would get the draft's Reel.
+pub(super) fn long_sides(draft: &Draft, accounts: &[Account]) -> BTreeSet<u32> {
     let had_pictures = !picture_lists(draft).is_empty();
     let gets_reel = |account: &&Account| {
         let content = draft.content_for(account.id);
         content.is_some_and(|content| !stays_without(content, accounts, Some(account.id), had_pictures))
     };
-    let limits = accounts.iter().filter(gets_reel).map(|account| account.rules().limit(Rule::VideoLongSide));
-    limits.min().unwrap_or(u32::MAX)
+    accounts.iter().filter(gets_reel).map(side_limit).collect()
+}
+
+/// The longest side that all who show this Reel take.
+pub(super) fn long_side_of(draft: &Draft, accounts: &[Account], reel: &Reel) -> u32 {
+    let shows_it = |account: &&Account| draft.content_for(account.id).is_some_and(|content| shows(content, reel));
+    accounts.iter().filter(shows_it).map(side_limit).min().unwrap_or(u32::MAX)
 }
 
 /// The draft's pictures before its `earlier` Reel, or as they are: the shared ones, and those that differ for an account.
@@ -154,11 +161,22 @@ pub(super) fn put(draft: &mut Draft, accounts: &[Account], video: &Image, reel: 
     });
 }
 
+fn swap_in(content: &mut Content, old: &Reel, new: &Reel) {
+    for image in content.parts.iter_mut().flat_map(|part| &mut part.images) {
+        image.media = new.video.filter(|_| Some(image.media) == old.video).unwrap_or(image.media);
+    }
+}
+
 /// Swaps the video, and nothing else.
 pub(super) fn swap(draft: &mut Draft, old: &Reel, new: &Reel) {
-    change(draft, |content, _| {
-        for image in content.parts.iter_mut().flat_map(|part| &mut part.images) {
-            image.media = new.video.filter(|_| Some(image.media) == old.video).unwrap_or(image.media);
+    change(draft, |content, _| swap_in(content, old, new));
+}
+
+/// As [`swap`], for the accounts that don't take the `large` one's `long_side`.
+pub(super) fn give_smaller(draft: &mut Draft, accounts: &[Account], large: &Reel, long_side: u32, smaller: &Reel) {
+    change(draft, |content, id| {
+        if accounts.iter().any(|account| Some(account.id) == id && side_limit(account) < long_side) {
+            swap_in(content, large, smaller);
         }
     });
 }
