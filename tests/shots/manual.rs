@@ -22,6 +22,18 @@ const RECORDED: (&str, &str) = (
 );
 /// Claude's unedited answer to the brief for the roastery. Its posts name weekdays.
 const WEEK: &str = include_str!("week-answer.txt");
+/// The numbers in that answer, and a word of each photo's description. A number changes with the photo's stored bytes.
+const WEEK_PHOTOS: [(u32, &str); 9] = [
+    (3747, "shopfront"),
+    (7292, "steaming"),
+    (6505, "drum"),
+    (4507, "cherries"),
+    (8495, "bushes"),
+    (2092, "bags"),
+    (6504, "kettle"),
+    (1045, "bowls"),
+    (2036, "tulip"),
+];
 /// Shown in place of the local address that serves the roastery.
 const HOST: &str = "kestrellane.example";
 const PATIENCE: Duration = Duration::from_secs(400);
@@ -91,7 +103,12 @@ impl Shots {
         let tomorrow = now.to_zoned_datetime(TimeZone::UTC).date().tomorrow()?;
         // without its code, it is for this workspace
         let lines = WEEK.lines().filter(|line| !line.contains("\"plan\":"));
-        let lines = lines.map(|line| in_week_from(tomorrow, line)).collect::<Result<Vec<_>>>()?;
+        let numbers = self.photo_numbers()?;
+        let renumbered = |line: &str| match numbers.iter().find(|(recorded, _)| line.contains(recorded)) {
+            Some((recorded, current)) => line.replace(recorded, current),
+            None => line.to_owned(),
+        };
+        let lines = lines.map(|line| in_week_from(tomorrow, &renumbered(line))).collect::<Result<Vec<_>>>()?;
         window.call("import_week_plan", &json!({ "text": lines.join("\n") }));
         // the largest size that the virtual screen holds
         window.resize(1600, 1000);
@@ -101,6 +118,22 @@ impl Shots {
         self.take("week-plan");
         window.resize(width, height);
         Ok(())
+    }
+
+    /// Each photo of [`WEEK`] as the answer names it, and as today's brief does.
+    fn photo_numbers(&self) -> Result<Vec<(String, String)>> {
+        let brief = self.window.call("get_week_brief", &json!({}));
+        let text = brief.get("text").and_then(Value::as_str).context("a brief")?;
+        let photos = text.lines().filter_map(|line| line.strip_prefix("- ")?.split_once(": "));
+        let photos = photos.filter(|(number, _)| number.parse::<u32>().is_ok());
+        let descriptions =
+            Vec::from_iter(photos.filter_map(|(number, about)| Some((number, about.split("; beside it").next()?))));
+        let pair = |(recorded, word): (u32, &str)| {
+            let found = descriptions.iter().find(|(_, description)| description.contains(word));
+            let (current, _) = found.with_context(|| format!("the brief has no photo with \"{word}\""))?;
+            Ok((format!("\"photo\": {recorded}"), format!("\"photo\": {current}")))
+        };
+        WEEK_PHOTOS.into_iter().map(pair).collect()
     }
 
     fn screens(&self) {
