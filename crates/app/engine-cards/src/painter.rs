@@ -116,7 +116,7 @@ impl Painter {
             drawn::draw(&card).map_err(|error| internal(&error))?;
         let warnings = self.warnings(std::mem::take(&mut rendered.findings), page.index);
         let layout = next.layout.map(stored_layout);
-        let next = Design { layout, variation: next.variation, stress: next.stress, icon: next.icon, framing: None };
+        let next = Design { layout, variation: next.variation, stress: next.stress, ..Design::default() };
         Ok(Painted { rendered, warnings, photo: photo.map(photo_place), has_logo, next })
     }
 }
@@ -164,13 +164,7 @@ fn design(design: &Design, focus: Focus) -> drawn::Design {
         Layout::Inset => drawn::Layout::Inset,
         Layout::Backdrop => drawn::Layout::Backdrop,
     });
-    drawn::Design {
-        layout,
-        variation: design.variation,
-        stress: design.stress.clone(),
-        icon: design.icon.clone(),
-        framing: chosen.or(at_edge),
-    }
+    drawn::Design { layout, variation: design.variation, stress: design.stress.clone(), framing: chosen.or(at_edge) }
 }
 
 const fn stored_layout(layout: drawn::Layout) -> Layout {

@@ -26,7 +26,6 @@ struct Case {
     fields: Fields,
     slide: Option<Slide>,
     stress: String,
-    icon: String,
     variation: u16,
     /// Asks for the photo to lie behind the words.
     backdrop: bool,
@@ -47,7 +46,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         let brand =
             &Brand { name: case.name, logo, colors: case.colors, font: Font::Family(case.font), ..Brand::default() };
         let layout = case.backdrop.then_some(Layout::Backdrop);
-        let design = &Design { layout, stress: case.stress, icon: case.icon, variation: case.variation, framing: None };
+        let design = &Design { layout, stress: case.stress, variation: case.variation, framing: None };
         let template = cards::template(&case.template).ok_or("there is no such template")?;
         let is_wanted = |look: &Look| case.look.is_empty() || format!("{look:?}").eq_ignore_ascii_case(&case.look);
         for look in Look::ALL.into_iter().filter(is_wanted) {

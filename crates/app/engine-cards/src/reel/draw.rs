@@ -221,7 +221,7 @@ impl Drawing {
             }
         };
         let Timed { role, fields, stress, .. } = timed;
-        Ok(frames::Scene { role: *role, fields: fields.clone(), stress: stress.clone(), icon: String::new(), footage })
+        Ok(frames::Scene { role: *role, fields: fields.clone(), stress: stress.clone(), footage })
     }
 
     fn play(&self, timed: &Timed, sink: &mut FrameSink<'_>) -> Result<Vec<CardWarning>, ApiError> {

@@ -1,4 +1,4 @@
-//! The words of a card without a photo. A price, a figure, a slide's number, a drawing or a quotation mark is their picture.
+//! The words of a card without a photo. A price, a figure or a quotation mark stands out from them.
 
 use shaping::Area;
 
@@ -12,11 +12,6 @@ use super::words::Emblem;
 const HEADLINE_MIN: f32 = 110.0;
 const EMBLEM_MAX: f32 = 520.0;
 const EMBLEM_MIN: f32 = 250.0;
-/// A drawing and a slide's number differ from those by these factors.
-const DRAWING_SHARE: f32 = 1.15;
-/// An inner slide is there to be read, so its text needs the room.
-const POINT_DRAWING_SHARE: f32 = 0.72;
-const STEP_SHARE: f32 = 0.5;
 /// The share of the height that an emblem may take.
 const EMBLEM_SHARE: f32 = 0.56;
 const QUOTATION_MARK: std::ops::Range<f32> = 50.0..130.0;
@@ -34,46 +29,29 @@ impl Sheet<'_> {
                 false => self.write(area, manner),
             };
         };
-        let share = match emblem {
-            Emblem::Price(_) | Emblem::Figure(_) => 1.0,
-            Emblem::Drawing(_) if self.words.step.is_some() => POINT_DRAWING_SHARE,
-            Emblem::Drawing(_) => DRAWING_SHARE,
-            Emblem::Step(_) => STEP_SHARE,
-        };
-        let side = (EMBLEM_MAX * share).min(area.height * EMBLEM_SHARE).min(spare - 2.0 * GAP);
+        let side = EMBLEM_MAX.min(area.height * EMBLEM_SHARE).min(spare - 2.0 * GAP);
         let beside_emblem = Manner { has_emblem: true, ..manner };
         let place = if self.is_wide() {
-            self.write_beside(area, beside_emblem, emblem, (1.25 * EMBLEM_MAX * share).min(area.height))
-        } else if side >= EMBLEM_MIN * share.min(1.0) {
+            self.write_beside(area, beside_emblem, emblem, (1.25 * EMBLEM_MAX).min(area.height))
+        } else if side >= EMBLEM_MIN {
             self.write_stacked(area, beside_emblem, emblem, side)
         } else {
             return self.write(area, manner);
         };
         let (text, field) = match emblem {
-            Emblem::Price(price) => (price.to_owned(), Some("price")),
-            Emblem::Figure(figure) => (figure.to_owned(), Some("figure")),
-            Emblem::Step(step) => (format!("{step:02}"), None),
-            Emblem::Drawing(icons) => return self.drawing(icons, place, manner.tone),
+            Emblem::Price(price) => (price, Some("price")),
+            Emblem::Figure(figure) => (figure, Some("figure")),
         };
         let (inner, color) = self.style.emblem(self, place, manner.tone);
         let mut block = Block::default();
-        block.centred(&mut self.setter, &text, Pen { field, ..Pen::new(Role::Headline, EMBLEM_MAX, color) }, inner);
+        block.centred(&mut self.setter, text, Pen { field, ..Pen::new(Role::Headline, EMBLEM_MAX, color) }, inner);
         self.draw(block, 0.0, 0.0);
-    }
-
-    /// A price follows the words, and so does every other drawing.
-    fn is_last(&self, emblem: Emblem<'_>) -> bool {
-        match emblem {
-            Emblem::Price(_) => true,
-            Emblem::Drawing(_) => self.variation % 2 == 1 && self.words.field("items").is_empty(),
-            Emblem::Figure(_) | Emblem::Step(_) => false,
-        }
     }
 
     /// Returns the emblem's place.
     fn write_beside(&mut self, area: Area, manner: Manner, emblem: Emblem<'_>, side: f32) -> Area {
         let side = side.min(area.width * 0.42);
-        let is_last = self.is_last(emblem);
+        let is_last = emblem.follows_words();
         let taken = side + 1.5 * GAP;
         self.write(
             Area { x: if is_last { area.x } else { area.x + taken }, width: area.width - taken, ..area },
@@ -86,12 +64,10 @@ impl Sheet<'_> {
     fn write_stacked(&mut self, area: Area, manner: Manner, emblem: Emblem<'_>, side: f32) -> Area {
         let block = self.set(Area { height: area.height - side - GAP, ..area }, manner);
         let top = area.y + (area.height - block.height - side - GAP).max(0.0) / 2.0;
-        let is_last = self.is_last(emblem);
+        let is_last = emblem.follows_words();
         let y = if is_last { top + block.height + GAP } else { top };
         self.draw(block, area.x, if is_last { top } else { top + side + GAP });
-        let width =
-            if !matches!(emblem, Emblem::Step(_)) || self.style.headlines().is_centred { area.width } else { side };
-        Area::new(area.x + (area.width - width) * manner.align, y, width, side)
+        Area { y, height: side, ..area }
     }
 
     /// Below a quotation mark of this height.

@@ -45,8 +45,6 @@ pub struct Design {
     pub variation: u16,
     /// The headline's words to stress. If it doesn't have them, they are chosen by their place.
     pub stress: String,
-    /// Names of Phosphor icons, with commas between them. Those that exist make the drawing on a card without a photo.
-    pub icon: String,
     pub framing: Option<Framing>,
 }
 

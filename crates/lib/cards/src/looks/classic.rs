@@ -4,17 +4,15 @@ use shaping::Area;
 
 use super::api::Layout;
 use super::block::{Block, Pen};
-use super::drawing::Hand;
 use super::faces::{Face, Faces, Role, Typesetter};
 use super::oklch::{Oklch, legible, oklch};
 use super::palette::{Palette, Seeds, Tone};
 use super::plan::{Plan, Side};
 use super::shapes::{
-    Point, Shape, arc, around, between, centre, circle, corners, joined, leaf, line, polygon, rectangle, star, towards,
+    Point, Shape, arc, around, between, centre, circle, corners, joined, line, polygon, rectangle, star,
 };
 use super::sheet::Sheet;
 use super::style::{Headlines, Padding, Row, Stress, Style};
-use super::words::Emblem;
 use crate::color::mix;
 use crate::{Brand, Rgb};
 
@@ -44,7 +42,7 @@ impl Style for Classic {
             is_centred: true,
             ascent: 0.76,
             descent: 0.26,
-            size_max: 176.0,
+            size_max: 210.0,
             size_by_photo: 110.0,
             stress: Stress::Italic(1.25),
         }
@@ -102,18 +100,9 @@ impl Style for Classic {
     fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb) {
         let [metal, ..] = tone.art;
         let radius = area.width.min(area.height) * 0.43;
-        // a wreath would praise whatever a slide lists
-        if matches!(sheet.words.emblem(), Some(Emblem::Step(_))) {
-            sheet.stroke(circle(centre(area), radius * 1.1), metal, 3.0);
-            sheet.stroke(circle(centre(area), radius * 1.1 - 12.0), metal, 1.5);
-        } else {
-            laurel(sheet, centre(area), radius, metal);
-        }
+        sheet.stroke(circle(centre(area), radius * 1.1), metal, 3.0);
+        sheet.stroke(circle(centre(area), radius * 1.1 - 12.0), metal, 1.5);
         (around(centre(area), radius * 1.3, radius * 0.85), legible(tone.stress, tone.ground, 4.6))
-    }
-
-    fn hand(&self) -> Hand {
-        Hand::StillLife
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {
@@ -129,14 +118,7 @@ impl Style for Classic {
         border(sheet, page, tone);
         let [metal, ..] = tone.art;
         let (x, _) = centre(page);
-        let mut words = between(page.x + 72.0, page.y + 70.0, page.right() - 72.0, page.bottom() - 192.0);
-        let is_roomy = sheet.need(words.width, 110.0).is_some_and(|need| need < words.height - 260.0);
-        if is_roomy && sheet.words.emblem().is_none() && !sheet.words.is_quotation {
-            let crest = (x, words.y + 100.0);
-            laurel(sheet, crest, 86.0, metal);
-            sheet.fill(star(crest, 42.0, 10.0, 4), metal);
-            words = between(words.x, words.y + 230.0, words.right(), words.bottom());
-        }
+        let words = between(page.x + 72.0, page.y + 70.0, page.right() - 72.0, page.bottom() - 192.0);
         sheet.write_alone(words, sheet.manner(tone));
         rule(sheet, (x, page.bottom() - 150.0), metal);
         sheet.footer(between(page.x + 56.0, page.bottom() - 126.0, page.right() - 56.0, page.bottom() - 38.0), tone);
@@ -221,22 +203,6 @@ fn lattice(sheet: &mut Sheet<'_>) {
         if !(covered.x..covered.right()).contains(&x) || !(covered.y..covered.bottom()).contains(&y) {
             sheet.stroke(circle((x, y), PITCH), faint, 2.0);
         }
-    }
-}
-
-/// Two branches that grow from the bottom of a circle.
-fn laurel(sheet: &mut Sheet<'_>, middle: Point, radius: f32, metal: Rgb) {
-    let length = (radius * 0.42).min(70.0);
-    let step = length * 40.0 / radius;
-    for side in [-1.0, 1.0] {
-        sheet.stroke(line(arc(middle, (radius, radius), 90.0 + side * 8.0, 90.0 + side * 122.0)), metal, 3.0);
-        let angles = (0_u8..).map(|index| 14.0 + f32::from(index) * step).take_while(|angle| *angle <= 126.0);
-        let pair = |angle: f32| {
-            let degrees = 90.0 + side * angle;
-            [-32.0, 32.0]
-                .map(|spread| leaf(towards(middle, degrees, radius), degrees + side * 90.0 + spread, length, 0.32))
-        };
-        sheet.fill(joined(angles.flat_map(pair)), metal);
     }
 }
 

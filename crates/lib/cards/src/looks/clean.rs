@@ -4,7 +4,6 @@ use shaping::Area;
 
 use super::api::Layout;
 use super::block::{Block, Pen};
-use super::drawing::Hand;
 use super::faces::{Face, Faces, Role, Typesetter};
 use super::oklch::{legible, oklch};
 use super::palette::{Palette, Seeds, Tone};
@@ -42,7 +41,7 @@ impl Style for Clean {
             is_centred: false,
             ascent: 0.86,
             descent: 0.27,
-            size_max: 156.0,
+            size_max: 184.0,
             size_by_photo: 92.0,
             stress: Stress::Highlighter,
         }
@@ -105,10 +104,6 @@ impl Style for Clean {
     fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb) {
         sheet.fill(rounded(area, if area.width > area.height { RADIUS } else { area.height }), tone.patch);
         (around(centre(area), area.width * 0.7, area.height * 0.47), tone.on_patch)
-    }
-
-    fn hand(&self) -> Hand {
-        Hand::Stickers(|sheet, area, tone| sheet.fill(circle(centre(area), area.height / 2.0), tone.patch))
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {

@@ -26,7 +26,7 @@ pub struct Manner {
     /// The share of the free width that lies left of each line.
     pub align: f32,
     pub text_size_max: f32,
-    /// The field or the step is drawn as an emblem instead.
+    /// The field is drawn as an emblem instead.
     pub has_emblem: bool,
     /// The words lie on the photo, each part on a strip.
     pub tape: Option<Tape>,
@@ -138,7 +138,7 @@ impl Column<'_> {
         let big = Pen::new(Role::Headline, size * 2.6, tone.stress);
 
         let mut above = Block::default();
-        if let Some(step) = words.step.filter(|_| !matches!(emblem, Some(Emblem::Step(_)))) {
+        if let Some(step) = words.step {
             above.append(gap, self.single(&format!("{step:02}"), Pen::new(Role::Stress, size * 1.8, tone.stress)));
         }
         let mut below = Block::default();
@@ -174,7 +174,8 @@ impl Column<'_> {
             let numbered = (1..).zip(words.field("items")).map(|(number, item)| format!("{number}. {item}"));
             self.paragraphs(&mut rest, &mut below, &Vec::from_iter(numbered), body.of("items"), gap);
         } else if !words.field("items").is_empty() {
-            let list = self.list(&mut rest, Pen::new(Role::Strong, text_size, tone.ink).of("items"));
+            let pen = Pen::new(Role::Strong, text_size, tone.ink).of("items");
+            let list = self.choices(pen).unwrap_or_else(|| self.list(&mut rest, pen));
             below.append(gap, list);
         }
         self.field(&mut rest, &mut below, Pen::new(Role::Label, small, tone.ink).of("author"), gap);
@@ -297,6 +298,35 @@ impl Column<'_> {
             block.height = top + pen.size * 1.85;
         }
         (!block.marks.is_empty()).then_some(block)
+    }
+
+    /// A poll's choices side by side, in as few even rows as hold them. `None` for other items, and if one needs two lines.
+    fn choices(&mut self, pen: Pen) -> Option<Block> {
+        let items = Some(self.words.field("items")).filter(|_| self.words.is_photo_poll)?;
+        let pen = Pen { color: self.manner.tone.on_patch, ..pen };
+        let side = pen.size * 0.7;
+        let gap = pen.size * 0.36;
+        let height = pen.size * 1.85;
+        let widths = Vec::from_iter(items.iter().map(|item| self.setter.width(item, pen.role) * pen.size + 2.0 * side));
+        let row_width = |row: &[f32]| row.iter().map(|width| width + gap).sum::<f32>() - gap;
+        let fits = |count: &usize| widths.chunks(*count).all(|row| row_width(row) <= self.width);
+        let in_row = [items.len(), 2, 1].into_iter().find(fits)?;
+        let mut block = Block::default();
+        for (items, widths) in items.chunks(in_row).zip(widths.chunks(in_row)) {
+            let mut chips = Vec::from_iter(items.iter().zip(widths));
+            if self.setter.is_right_to_left {
+                chips.reverse();
+            }
+            let mut row = Block::with_height(height);
+            let mut left = (self.width - row_width(widths)) * self.manner.align;
+            for (item, width) in chips {
+                row.fill(self.style.chip(Area::new(left, 0.0, *width, height)), self.manner.tone.patch);
+                row.text(left + side, pen.size * 1.26, Text::fitted(self.setter, item, pen, f32::MAX));
+                left += width + gap;
+            }
+            block.append(gap, row);
+        }
+        Some(block)
     }
 
     /// The items, each in a row of the look's. Short ones beside a photo take two columns.

@@ -4,7 +4,6 @@ use shaping::Area;
 
 use super::api::Layout;
 use super::block::{Block, Pen};
-use super::drawing::Hand;
 use super::faces::{Face, Faces, Role, Typesetter};
 use super::oklch::{legible, oklch};
 use super::palette::{Palette, Seeds, Tone};
@@ -41,7 +40,7 @@ impl Style for Editorial {
             is_centred: false,
             ascent: 0.83,
             descent: 0.23,
-            size_max: 190.0,
+            size_max: 220.0,
             size_by_photo: 104.0,
             stress: Stress::Italic(1.3),
         }
@@ -101,10 +100,6 @@ impl Style for Editorial {
         sheet.fill(rounded(area, radius), tone.patch);
         sheet.stroke(rounded(area.inset(area.height * 0.04), radius), mix(tone.patch, tone.on_patch, 0.45), 2.0);
         (around(centre(area), area.width * 0.68, area.height * 0.44), tone.on_patch)
-    }
-
-    fn hand(&self) -> Hand {
-        Hand::StillLife
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {

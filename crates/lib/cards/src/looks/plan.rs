@@ -1,7 +1,6 @@
 //! Divides a card between its photo and its words. The layout follows the photo.
 
 use shaping::Area;
-use subject::Certainty;
 
 use super::api::{Design, Framing, Layout};
 use super::crop::{Source, TALL_RATIO, part};
@@ -23,7 +22,9 @@ const BACKDROP_PARTS: [Framing; 3] = [
 ];
 /// The share of a card's height that a panel on its photo may take.
 const PANEL_MAX: f32 = 0.42;
-/// The share of a card that a photo beside the words gets at least.
+/// The share of a card that a photo beside the words gets, unless its shape or their length forbids it.
+const PHOTO_USUAL: f32 = 0.55;
+/// With less, it gets a frame instead.
 const PHOTO_MIN: f32 = 0.4;
 /// A headline may shrink to this share of its usual size to give the photo room.
 const TIGHT: f32 = 0.76;
@@ -134,8 +135,6 @@ pub fn choose<'a>(sheet: &mut Sheet<'_>, source: Source<'a>, design: &Design) ->
     let usual = match (full, split) {
         (Some(full), Some(_)) if wants_full != is_change => full,
         (Some(_), Some(split)) => split,
-        // a frame makes a photo small, which is worth it only where its subject is a guess
-        _ if is_change && source.certainty() != Certainty::Marked => inset,
         (Some(only), None) | (None, Some(only)) => only,
         (None, None) => inset,
     };
@@ -215,7 +214,8 @@ impl<'a> Planner<'a, '_, '_> {
 
     fn full(&mut self) -> Option<Plan<'a>> {
         let card = self.sheet.area;
-        if (self.source.ground.is_some() && self.is_bound_to_subject) || !self.sheet.words.field("items").is_empty() {
+        let has_list = !self.sheet.words.field("items").is_empty() && !self.sheet.words.is_photo_poll;
+        if (self.source.ground.is_some() && self.is_bound_to_subject) || has_list {
             return None;
         }
         for share in [1.0, TIGHT] {
@@ -258,15 +258,17 @@ impl<'a> Planner<'a, '_, '_> {
         if self.sheet.is_wide() { self.split_beside() } else { self.split_across().or_else(|| self.split_beside()) }
     }
 
-    /// The words get their usual room, or more for a wide photo, or less for a tall one.
+    /// The words get their usual room, or more for a wide photo, or less for a tall one. A small photo comes last.
     fn split_across(&mut self) -> Option<Plan<'a>> {
         let card = self.sheet.area;
         let most = self.sheet.safe.bottom() - card.height * PHOTO_MIN;
         let least = self.need(Layout::Split, Side::Bottom, card.width, TIGHT).filter(|least| *least <= most)?;
-        let usual = self.need(Layout::Split, Side::Bottom, card.width, 1.0).unwrap_or(least).clamp(least, most);
+        let fair = (self.sheet.safe.bottom() - card.height * PHOTO_USUAL).max(least);
+        let usual = self.need(Layout::Split, Side::Bottom, card.width, 1.0).unwrap_or(least).clamp(least, fair);
         let larger = (0_u8..).map(|step| usual + f32::from(step) * STEP).take_while(|height| *height <= most);
         let smaller = (1_u8..).map(|step| usual - f32::from(step) * STEP).take_while(|height| *height > least);
-        let heights: Vec<f32> = larger.chain(smaller).chain([least]).collect();
+        let mut heights: Vec<f32> = larger.chain(smaller).chain([least]).collect();
+        heights.sort_by_key(|height| *height > fair);
         let sides =
             if self.is_flipped && !self.sheet.is_story() { &[Side::Top, Side::Bottom][..] } else { &[Side::Bottom] };
         sides.iter().find_map(|side| heights.iter().find_map(|height| self.split_at(*side, *height)))

@@ -5,13 +5,12 @@ use shaping::Area;
 use super::api::Layout;
 use super::block::{Block, Pen, Text};
 use super::column::Manner;
-use super::drawing::Hand;
 use super::faces::{Face, Faces, Role, Typesetter};
 use super::headline::Tape;
 use super::oklch::{legible, oklch};
 use super::palette::{Palette, Seeds, Tone};
 use super::plan::{Plan, Side};
-use super::shapes::{Point, Shape, around, between, centre, circle, joined, moved, polygon, rectangle, star, towards};
+use super::shapes::{Point, Shape, around, between, centre, circle, joined, moved, polygon, rectangle, star};
 use super::sheet::Sheet;
 use super::signature::{WORDMARK_RATIO, signing_logo};
 use super::style::{Headlines, Padding, Row, Stress, Style};
@@ -132,25 +131,19 @@ impl Style for Poster {
 
     fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb) {
         let radius = area.width.min(area.height) / 2.0;
-        burst(sheet, area, tone);
+        sheet.fill(star(centre(area), radius, radius * 0.87, 22), tone.patch);
         (around(centre(area), radius * 1.42, radius * 0.95), tone.on_patch)
-    }
-
-    fn hand(&self) -> Hand {
-        Hand::Stickers(burst)
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {
         let safe = sheet.safe;
         let tone = sheet.tone;
         let words = between(MARGIN + 10.0, safe.y + 80.0, safe.width - MARGIN - 10.0, safe.bottom() - 200.0);
+        dots(sheet);
+        sheet.write_alone(words, sheet.manner(tone));
         if sheet.composition(2) == 0 || sheet.slide.is_some() {
-            dots(sheet);
-            sheet.write_alone(words, sheet.manner(tone));
             sheet.footer(between(MARGIN, safe.bottom() - 156.0, safe.width - MARGIN, safe.bottom() - 56.0), tone);
         } else {
-            rays(sheet, centre(words));
-            sheet.write_alone(words, sheet.manner(tone));
             tape(sheet, (safe.width / 2.0, safe.bottom() - 104.0), SLANT, safe.width);
         }
     }
@@ -193,7 +186,7 @@ impl Style for Poster {
             }
             Layout::Inset => {
                 let frame = plan.frame;
-                rays(sheet, centre(frame));
+                dots(sheet);
                 sheet.turned(if sheet.composition(2) == 0 { -2.5 } else { 2.0 }, centre(frame), |sheet| {
                     sheet.fill(rectangle(moved(frame.inset(-14.0), 16.0, 16.0)), tone.patch);
                     sheet.fill(rectangle(frame.inset(-14.0)), CREAM);
@@ -206,13 +199,8 @@ impl Style for Poster {
     }
 }
 
-fn burst(sheet: &mut Sheet<'_>, area: Area, tone: Tone) {
-    let radius = area.width.min(area.height) / 2.0;
-    sheet.fill(star(centre(area), radius, radius * 0.87, 22), tone.patch);
-}
-
 /// A halftone that grows towards the bottom.
-fn dots(sheet: &mut Sheet<'_>) {
+pub fn dots(sheet: &mut Sheet<'_>) {
     const PITCH: f32 = 48.0;
     let area = sheet.area;
     let rows = (area.height / PITCH) as u16 + 2;
@@ -223,15 +211,6 @@ fn dots(sheet: &mut Sheet<'_>) {
         let dot = |column: u16| circle(((f32::from(column) + f32::from(row % 2) / 2.0) * PITCH, y), radius);
         sheet.fill(joined((0..columns).map(dot)), sheet.tone.soft);
     }
-}
-
-pub fn rays(sheet: &mut Sheet<'_>, from: Point) {
-    let reach = sheet.area.width + sheet.area.height;
-    let ray = |index: u8| {
-        let degrees = f32::from(index) * 20.0;
-        polygon([from, towards(from, degrees - 5.0, reach), towards(from, degrees + 5.0, reach)])
-    };
-    sheet.fill(joined((0..18).map(ray)), sheet.tone.soft);
 }
 
 /// A strip across the card that repeats the name or a wordmark, as often as it fits whole. A mark or a star stands between them.

@@ -79,7 +79,7 @@ pub fn turned(shape: Shape, degrees: f32, (x, y): Point) -> Shape {
 }
 
 /// Degrees run clockwise from the right.
-pub fn towards((x, y): Point, degrees: f32, distance: f32) -> Point {
+fn towards((x, y): Point, degrees: f32, distance: f32) -> Point {
     let (sine, cosine) = degrees.to_radians().sin_cos();
     (x + distance * cosine, y + distance * sine)
 }
@@ -105,17 +105,6 @@ pub fn star(centre: Point, outer: f32, inner: f32, points: u16) -> Shape {
 pub fn arrow((x, y): Point, length: f32, tip: f32) -> Shape {
     let end = x + length / 2.0;
     joined([line([(end - length, y), (end, y)]), line([(end - tip, y - tip), (end, y), (end - tip, y + tip)])])
-}
-
-/// It grows from `stem`, and is `plumpness` times as wide as it is long.
-pub fn leaf(stem: Point, degrees: f32, length: f32, plumpness: f32) -> Shape {
-    let (x, y) = stem;
-    let bulge = length * plumpness * 0.7;
-    let mut path = PathBuilder::new();
-    path.move_to(x, y);
-    path.cubic_to(x + length * 0.3, y + bulge, x + length * 0.72, y + bulge * 0.73, x + length, y);
-    path.cubic_to(x + length * 0.72, y - bulge * 0.73, x + length * 0.3, y - bulge, x, y);
-    turned(path.finish(), degrees, stem)
 }
 
 /// Between an ellipse (`squareness` 2) and a rectangle, with an edge that strays by the share `wobble`.

@@ -1,18 +1,15 @@
-//! Soft: pebbles, hills and leaves, and no straight edge.
+//! Soft: pebbles and waves, and no straight edge.
 
 use shaping::Area;
 use tiny_skia::Transform;
 
 use super::api::Layout;
 use super::block::{Block, Pen};
-use super::drawing::Hand;
 use super::faces::{Face, Faces, Role, Typesetter};
 use super::oklch::{Oklch, legible, oklch};
 use super::palette::{Palette, Seeds, Tone};
 use super::plan::{Plan, Side};
-use super::shapes::{
-    Point, Shape, around, between, centre, circle, corners, joined, leaf, line, moved, pebble, polygon, rounded, turned,
-};
+use super::shapes::{Point, Shape, around, between, centre, corners, moved, pebble, polygon, rounded, turned};
 use super::sheet::Sheet;
 use super::style::{Headlines, Padding, Row, Stress, Style};
 use crate::color::mix;
@@ -44,7 +41,7 @@ impl Style for Soft {
             is_centred: true,
             ascent: 0.8,
             descent: 0.27,
-            size_max: 160.0,
+            size_max: 210.0,
             size_by_photo: 102.0,
             stress: Stress::Italic(1.25),
         }
@@ -131,26 +128,15 @@ impl Style for Soft {
 
     fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb) {
         let stone = around(centre(area), (area.height * 1.25).min(area.width) * 0.92, area.height * 0.88);
-        let [honey, own, _] = tone.art;
-        if area.width > stone.width * 1.35 {
-            let (x, _) = centre(stone);
-            let length = (area.width * 0.44).min(stone.height * 1.05);
-            sheet.fill(sprig((x - stone.width * 0.22, stone.bottom() - 20.0), length, -54.0), own);
-            sheet.fill(sprig((x + stone.width * 0.22, stone.bottom() - 20.0), length, 54.0), honey);
-        }
         sheet.fill(pebble(stone, 2.3, 0.035, 3), tone.patch);
         (around(centre(stone), stone.width * 0.72, stone.height * 0.48), tone.on_patch)
-    }
-
-    fn hand(&self) -> Hand {
-        Hand::Stickers(|sheet, area, Tone { art: [_, own, _], .. }| sheet.fill(pebble(area, 2.3, 0.035, 3), own))
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {
         let safe = sheet.safe;
         let card = sheet.area;
         let tone = sheet.tone;
-        let [honey, own, deep] = tone.art;
+        let [honey, own, _] = tone.art;
         let is_crowded = sheet.need(safe.width - 2.0 * MARGIN, 90.0).is_none_or(|need| need > safe.height * 0.42);
         let top = between(MARGIN, safe.y + 52.0, safe.width - MARGIN, safe.y + 156.0);
         if is_crowded || sheet.words.emblem().is_some() {
@@ -161,35 +147,24 @@ impl Style for Soft {
             sheet.footer(top, tone);
             sheet.write_alone(between(MARGIN, top.bottom() + 48.0, safe.width - MARGIN, y - 56.0), sheet.manner(tone));
         } else if sheet.composition(2) == 0 {
-            let rise = safe.height * 0.2;
-            let y = safe.bottom() - rise;
-            sheet.fill(circle((card.width * 0.66, y + rise * 0.1), rise * 0.5), honey);
-            sheet.fill(hill(card, y + rise * 0.2, rise * 0.18, 3.3), own);
-            sheet.fill(hill(card, y + rise * 0.5, rise * 0.2, 0.6), mix(own, deep, 0.5));
-            sheet.fill(hill(card, y + rise * 0.82, rise * 0.14, 3.9), deep);
-            sheet.footer(top, tone);
-            sheet.write_alone(
-                between(MARGIN, top.bottom() + 24.0, safe.width - MARGIN, y - rise * 0.55),
-                sheet.manner(tone),
-            );
+            let foot = sheet.palette.against(tone);
+            let y = safe.bottom() - 200.0;
+            sheet.fill(hill(card, y - 50.0, 30.0, 3.3), honey);
+            sheet.fill(hill(card, y + 10.0, 20.0, 2.4), foot.ground);
+            sheet.write_alone(between(MARGIN, safe.y + 90.0, safe.width - MARGIN, y - 130.0), sheet.manner(tone));
+            sheet.footer(Area { y: y + 62.0, ..top }, foot);
         } else {
-            let length = safe.height.min(safe.width) * 0.32;
-            sheet.fill(pebble(safe.inset(44.0), 3.2, 0.02, 5), tone.soft);
-            sheet.fill(sprig((-10.0, safe.bottom() + 20.0), length, 16.0), own);
-            sheet.fill(sprig((20.0, safe.bottom() + 30.0), length * 0.8, 62.0), honey);
-            sheet.fill(sprig((card.width + 10.0, safe.y - 30.0), length, 214.0), own);
-            let side = if sheet.is_wide() { 240.0 } else { MARGIN + 60.0 };
-            sheet.write_alone(
-                between(side, safe.y + length * 0.72, safe.width - side, safe.bottom() - length * 0.9),
-                sheet.manner(tone),
-            );
-            sheet.footer(between(280.0, safe.bottom() - 220.0, safe.width - 280.0, safe.bottom() - 124.0), tone);
+            sheet.fill(pebble(safe.inset(36.0), 4.2, 0.014, 5), tone.soft);
+            let side = MARGIN + 24.0;
+            let strip = between(280.0, safe.bottom() - 200.0, safe.width - 280.0, safe.bottom() - 104.0);
+            sheet.write_alone(between(side, safe.y + 150.0, safe.width - side, strip.y - 30.0), sheet.manner(tone));
+            sheet.footer(strip, tone);
         }
     }
 
     fn with_photo(&self, sheet: &mut Sheet<'_>, plan: &Plan<'_>) {
         let tone = sheet.tone;
-        let [honey, own, _] = tone.art;
+        let [honey, ..] = tone.art;
         let (words, strip) = plan.divided(self.padding(plan.layout));
         match plan.layout {
             Layout::Full => {
@@ -219,11 +194,6 @@ impl Style for Soft {
                     turned(pebble(moved(frame.inset(-12.0), 16.0, 10.0), squareness, 0.02, 2), 3.0, centre(frame)),
                     honey,
                 );
-                if frame.x > 150.0 && plan.side == Side::Bottom {
-                    let length = (frame.height * 0.6).min(frame.x * 1.9);
-                    sheet.fill(sprig((frame.x + 40.0, frame.bottom() - 10.0), length, -26.0), own);
-                    sheet.fill(sprig((frame.right() - 30.0, frame.bottom() - 10.0), length * 0.8, 30.0), own);
-                }
                 sheet.photo_within(plan, pebble(frame, squareness, 0.0, 0));
             }
         }
@@ -266,25 +236,4 @@ fn wave(plan: &Plan<'_>, depth: f32, height: f32, phase: f32) -> Shape {
         Side::Right => Transform::from_row(0.0, 1.0, 1.0, 0.0, x, 0.0),
         Side::Left => Transform::from_row(0.0, 1.0, -1.0, 0.0, x, 0.0),
     })
-}
-
-/// A twig with leaves that grows from `root`, and leans from upright by so many degrees.
-pub fn sprig(root: Point, length: f32, lean: f32) -> Shape {
-    let bend = if lean < 0.0 { -1.0 } else { 1.0 };
-    let along = |share: f32| (root.0 + bend * length * 0.2 * share * share, root.1 - length * share * 0.82);
-    let stem = line((0..=22_u8).map(|step| along(f32::from(step) * 0.04)));
-    let stem =
-        stem.and_then(|stem| stem.stroke(&tiny_skia::Stroke { width: length / 95.0, ..Default::default() }, 1.0));
-    let leaves = (0..10_u8).map(|index| {
-        let share = 0.16 + f32::from(index) * 0.078;
-        let spread = if index == 9 {
-            0.0
-        } else if index % 2 == 1 {
-            48.0
-        } else {
-            -48.0
-        };
-        leaf(along(share), bend * share * 24.0 + spread - 90.0, length * (0.27 - f32::from(index) * 0.008), 0.42)
-    });
-    turned(joined(leaves.chain([stem])), lean, root)
 }

@@ -4,7 +4,6 @@ use shaping::Area;
 
 use super::api::{Layout, Look};
 use super::block::Block;
-use super::drawing::Hand;
 use super::faces::{Faces, Typesetter};
 use super::palette::{Palette, Tone};
 use super::plan::Plan;
@@ -40,10 +39,8 @@ pub trait Style {
     /// What lies behind an item of a list, with its marker in its place.
     fn row(&self, setter: &mut Typesetter, row: Area, marker: (Area, &str), tone: Tone) -> Row;
 
-    /// Draws a price, a figure or a slide's number as the card's picture. Returns where its text goes, and its colour.
+    /// Draws a price or a figure as the card's picture. Returns where its text goes, and its colour.
     fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb);
-
-    fn hand(&self) -> Hand;
 
     /// Draws a card without a photo.
     fn plain(&self, sheet: &mut Sheet<'_>);

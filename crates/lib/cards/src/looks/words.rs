@@ -3,7 +3,6 @@
 use super::api::Card;
 use super::faces::Typesetter;
 use super::headline::Headline;
-use super::icon::Icon;
 use super::stress::is_sentence;
 use super::style::Headlines;
 use crate::content::Content;
@@ -12,6 +11,7 @@ use crate::content::Content;
 const LONE_TEXT_MAX: usize = 140;
 /// A longer price or figure doesn't fit an emblem.
 const EMBLEM_MAX: usize = 12;
+const CHOICES: std::ops::RangeInclusive<usize> = 2..=4;
 
 /// The field that is set as the headline, and its paragraphs.
 fn leading<'a>(content: &'a Content<'_>) -> Option<(&'static str, &'a [String])> {
@@ -29,9 +29,10 @@ pub struct Words<'a> {
     pub headline: Option<Headline>,
     /// An inner slide's place among the points.
     pub step: Option<u32>,
-    icons: Vec<Icon>,
     pub is_quotation: bool,
     pub is_question: bool,
+    /// A question with a few choices, which leave their room to a photo.
+    pub is_photo_poll: bool,
 }
 
 impl<'a> Words<'a> {
@@ -46,10 +47,9 @@ impl<'a> Words<'a> {
         let last = leading.and_then(|(_, paragraphs)| paragraphs.last());
         let is_question = last.is_some_and(|last| last.ends_with(['?', '？', '؟']));
         let is_quotation = card.template.id == "quote";
-        // a quotation has its mark
-        let takes_icon = card.photo.is_none() && !is_quotation;
-        let icons = if takes_icon { Icon::named(&card.design.icon) } else { Vec::new() };
-        Self { content, headline, step, icons, is_quotation, is_question }
+        let has_choices = content.get("items").is_some_and(|items| CHOICES.contains(&items.paragraphs.len()));
+        let is_photo_poll = is_question && has_choices && card.photo.is_some();
+        Self { content, headline, step, is_quotation, is_question, is_photo_poll }
     }
 
     /// Empty for the field that is set as the headline.
@@ -65,10 +65,7 @@ impl<'a> Words<'a> {
 
     pub fn emblem(&self) -> Option<Emblem<'_>> {
         let short = |id| self.field(id).first().map(String::as_str).filter(|text| text.chars().count() <= EMBLEM_MAX);
-        let drawing = (!self.icons.is_empty()).then_some(Emblem::Drawing(&self.icons));
-        let price = short("price").map(Emblem::Price);
-        // a price alone doesn't show what it is for
-        short("figure").map(Emblem::Figure).or(drawing).or(price).or(self.step.map(Emblem::Step))
+        short("figure").map(Emblem::Figure).or(short("price").map(Emblem::Price))
     }
 }
 
@@ -77,6 +74,10 @@ impl<'a> Words<'a> {
 pub enum Emblem<'a> {
     Price(&'a str),
     Figure(&'a str),
-    Step(u32),
-    Drawing(&'a [Icon]),
+}
+
+impl Emblem<'_> {
+    pub const fn follows_words(self) -> bool {
+        matches!(self, Self::Price(_))
+    }
 }

@@ -116,7 +116,6 @@ fn filled(random: &mut fastrand::Rng, look: Look, [headline, sentence, few]: [&s
     draft.brand.colors = (0..count).map(|_| color()).collect();
     draft.slide = template.id.starts_with("carousel").then(|| Slide::among(random.u32(1..=4), 4, &[]));
     draft.design.variation = random.u16(..);
-    draft.design.icon = if random.bool() { "bread, grains, oven".to_owned() } else { String::new() };
     draft.size = small(Size::ALL[random.usize(..Size::ALL.len())]);
     draft
 }
@@ -267,7 +266,7 @@ fn a_week_of_similar_photos_varies_and_another_design_moves_the_photo() {
         }
         assert!(week.iter().any(|place| place.frame != week[0].frame), "{week:?}");
         let framed = week.iter().filter(|place| place.layout == Layout::Inset).count();
-        assert!(framed <= 1 || !is_large, "{week:?}");
+        assert!(framed == 0 || !is_large, "{week:?}");
     }
 }
 
@@ -444,18 +443,37 @@ fn a_brands_own_font_replaces_the_looks_and_a_missing_one_is_reported() {
 }
 
 #[test]
-fn the_icons_that_exist_are_drawn_and_other_names_change_nothing() {
-    let with = |icon: &str| {
-        let mut draft = Draft::new(Look::Soft, "Walk first, bubbles later");
-        draft.design.icon = icon.to_owned();
-        draft.draw().rendered.rgb
-    };
-    assert!(with("no-such-icon, Paw Print, dog, dog") == with("paw-print, dog"));
-    assert!(with("paw-print, dog") != with("paw-print"));
-    assert!(with("paw-print") != with("dog"));
-    let plain = with("");
-    assert!(with("paw-print") != plain);
-    for unknown in [".notdef", "🐕", ",,,", "../dog/../x"] {
-        assert!(with(unknown) == plain, "{unknown}");
+fn a_poll_and_a_review_give_half_of_the_card_to_their_photo() {
+    let mark = |photo: Photo| Photo { picture: photo.picture.marked(Some([0.25, 0.3, 0.75, 0.65])), ..photo };
+    let review = "The whole room fell quiet when the flowers arrived, and they lasted for two weeks";
+    for look in Look::ALL {
+        let poll = Draft { template: "list", ..Draft::new(look, "Which loaf should stay on the shelf?") };
+        let drafts = [
+            poll.clone().with("items", "Rye\nWhite\nSeeded"),
+            poll.with("items", "Dark rye\nCountry white\nSeeded spelt\nWalnut and fig"),
+            Draft { template: "quote", ..Draft::new(look, review) }.with("author", "Maya Okafor"),
+        ];
+        for mut draft in drafts {
+            for (variation, photo) in (0..).zip([busy(2_000, 1_332), mark(busy(1_500, 2_000))].iter().cycle().take(4)) {
+                draft.photo = Some(photo.clone());
+                draft.design.variation = variation;
+                let drawn = draft.draw();
+                let place = drawn.photo.unwrap();
+                let area = |[left, top, right, bottom]: [f32; 4]| (right - left) * (bottom - top);
+                let about = format!("{look:?} {variation} {:?}: {place:?}", draft.fields);
+                assert!(area(place.frame) >= 0.5 && place.layout != Layout::Inset, "{about}");
+                assert_tidy(&drawn.rendered, &about);
+                assert_complete(&drawn.rendered, &draft, &about);
+            }
+        }
+    }
+}
+
+#[test]
+fn three_short_choices_share_a_row_below_a_photo() {
+    for look in Look::ALL {
+        let poll = Draft { template: "list", photo: Some(busy(2_000, 1_332)), ..Draft::new(look, "Which loaf stays?") };
+        let card = poll.with("items", "Rye\nWhite\nSeeded").render();
+        assert_eq!(crate::lines(&card, "items"), ["Rye White Seeded"], "{look:?}");
     }
 }

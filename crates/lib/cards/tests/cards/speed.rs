@@ -40,7 +40,7 @@ fn a_card_takes_under_100_ms() {
             let mut draft = Draft::complete(look, "statement").at(Size::PORTRAIT);
             // a framing makes the layout hold wherever the subject is
             let framing = Some(Framing { zoom: 1.0, centre: (0.5, 0.5) });
-            draft.design = Design { layout, framing, icon: "coffee,bread,sun".to_owned(), ..Design::default() };
+            draft.design = Design { layout, framing, ..Design::default() };
             draft.photo = layout.map(|_| photo.clone());
             draft.brand.logo = Some(logo.clone());
             assert_eq!(draft.draw().photo.map(|place| place.layout), layout);

@@ -98,3 +98,24 @@ fn a_reel_shows_all_of_a_marked_box_from_its_first_frame_to_its_last() {
         }
     }
 }
+
+#[test]
+fn a_reel_fills_its_frame_with_a_view_and_continues_a_wide_subject_with_its_own_colours() {
+    let still = |look, picture| {
+        let draft = Draft::new(look, "Our new oak stairs");
+        let scene = Scene { fields: draft.fields, footage: Footage::Photo(picture), ..Scene::default() };
+        Reel { look, brand: draft.brand, headline_font: None, variation: 0 }.still(1, &scene, 270).unwrap()
+    };
+    let view = busy(6_000, 4_000).picture;
+    for look in Look::ALL {
+        for (mark, is_sharp) in [(None, true), (Some([0.02, 0.1, 0.98, 0.9]), false)] {
+            let frame = still(look, view.clone().marked(mark));
+            for y in [2.0, 476.0] {
+                let row = crate::pixels(&frame, [0.0, y, 270.0, y + 1.0]);
+                assert!(row.iter().all(|[red, _, blue]| blue > red), "{look:?} {mark:?}: {row:?}");
+                let has_edges = row.windows(2).any(|pair| pair[0][2].abs_diff(pair[1][2]) > 20);
+                assert_eq!(has_edges, is_sharp, "{look:?} {mark:?} at {y}");
+            }
+        }
+    }
+}

@@ -161,13 +161,14 @@ impl<'a> Operator<'a, '_> {
     /// Whether a crop that wasn't checked might cut something that matters.
     pub fn needs_whole(&self) -> bool {
         let has_details = !self.source.picture.subject().heads_and_lettering().is_empty();
-        self.source.is_cut_out() || has_details || self.keeps_all_of_subject()
+        let keep = self.source.picture.subject().keep();
+        let is_view = !self.is_clip && keep.right - keep.left >= VIEW_WIDTH;
+        self.source.is_cut_out() || has_details || is_view || self.keeps_all_of_subject()
     }
 
-    /// A marked box stays whole, and so does a view, whose subject is in doubt. A clip is expected to fill the screen.
+    /// A marked box stays whole, but the camera may pan across a view. A clip is expected to fill the screen.
     fn keeps_all_of_subject(&self) -> bool {
-        let keep = self.source.picture.subject().keep();
-        !self.is_clip && (self.source.certainty() == Certainty::Marked || keep.right - keep.left >= VIEW_WIDTH)
+        !self.is_clip && self.source.certainty() == Certainty::Marked
     }
 
     fn pushed(&self, image: Area, frame: Area, push: f32) -> Area {

@@ -46,15 +46,6 @@ pub fn tone(sheet: &Sheet<'_>, look: Look) -> Tone {
     }
 }
 
-/// For a Poster's words beside a window.
-pub fn deep_tone(sheet: &Sheet<'_>) -> Tone {
-    let dark = sheet.palette.dark;
-    let [bright, cream, _] = dark.art;
-    let accent = Oklch::of(bright);
-    let ground = deep(accent, cream);
-    Tone { ground, soft: ground, stress: tint(accent), ..dark }.legible()
-}
-
 fn tint(color: Oklch) -> Rgb {
     oklch(0.86, color.chroma.min(0.09), color.hue)
 }

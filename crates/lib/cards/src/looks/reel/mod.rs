@@ -58,8 +58,6 @@ pub struct Scene {
     pub fields: Fields,
     /// As [`Design::stress`].
     pub stress: String,
-    /// As [`Design::icon`].
-    pub icon: String,
     pub footage: Footage,
 }
 
@@ -153,7 +151,7 @@ impl Reel {
         let detail = if is_closing { closing::take_detail(&mut fields) } else { None };
         // stressing all of a call to action leaves it upright
         let stress = fields.get("headline").filter(|_| is_closing).unwrap_or(&scene.stress).clone();
-        let design = Design { variation: self.variation, stress, icon: scene.icon.clone(), ..Design::default() };
+        let design = Design { variation: self.variation, stress, ..Design::default() };
         let card = Card {
             look: self.look,
             design: &design,

@@ -1,7 +1,7 @@
 //! Draws what lies over a scene's footage, with each look's own ornaments.
 
 use shaping::Area;
-use tiny_skia::{BlendMode, Color, FillRule, Paint, Pixmap, Transform};
+use tiny_skia::{BlendMode, Color, FillRule, FilterQuality, IntSize, Paint, Pixmap, PixmapPaint, Transform};
 
 use super::camera::Camera;
 use super::labels;
@@ -9,12 +9,18 @@ use super::staging::{CLOSING_PADDING, PLATE_PADDING, Staging};
 use crate::looks::api::Look;
 use crate::looks::block::{Block, Mark};
 use crate::looks::column::Manner;
+use crate::looks::crop::part;
 use crate::looks::shapes::{Shape, around, centre, circle, moved, pebble, rectangle, rounded};
 use crate::looks::sheet::Sheet;
 use crate::looks::{classic, clean, poster, soft};
 use crate::{Finding, Size};
 
 const TEXT_SIZE_MAX: f32 = 49.0;
+/// Footage is blurred at this size, by so many of its pixels.
+const BLURRED: Size = Size { width: 54, height: 96 };
+const BLUR: f32 = 3.0;
+/// The share of its light that blurred footage keeps, so that the sharp part stands out.
+const BLURRED_LIGHT: f32 = 0.62;
 
 /// Both have their colour multiplied by their opacity.
 pub struct Layers {
@@ -29,18 +35,10 @@ pub fn draw(sheet: &mut Sheet<'_>, look: Look, staging: &Staging<'_>, mut findin
     match &staging.camera {
         Some(camera) if is_filled(sheet, camera) => sheet.canvas.0.fill(Color::TRANSPARENT),
         Some(camera) => {
-            if look == Look::Poster {
-                if staging.signature.is_none() {
-                    sheet.tone = labels::deep_tone(sheet);
-                }
-                // rays would compete with the photo
-                sheet.fill(rectangle(sheet.area), sheet.tone.ground);
-            } else {
-                ground(sheet, look, centre(camera.frame));
-            }
+            blur_behind(sheet, camera)?;
             cut_out(sheet, rectangle(camera.frame));
         }
-        None => ground(sheet, look, centre(sheet.area)),
+        None => ground(sheet, look),
     }
     let ground = std::mem::replace(&mut sheet.canvas.0, Pixmap::new(size.width, size.height)?);
     if let Some(area) = staging.words {
@@ -52,7 +50,7 @@ pub fn draw(sheet: &mut Sheet<'_>, look: Look, staging: &Staging<'_>, mut findin
 
 fn write(sheet: &mut Sheet<'_>, look: Look, staging: &Staging<'_>, area: Area) {
     let manner = Manner { text_size_max: TEXT_SIZE_MAX, ..sheet.manner(sheet.tone) };
-    let is_over_footage = staging.camera.is_some_and(|camera| is_filled(sheet, &camera));
+    let is_over_footage = staging.camera.is_some();
     if let Some(signature) = &staging.signature {
         let around_words = signature.height();
         let block = sheet.set(Area { height: area.height - around_words, ..area }, Manner { align: 0.5, ..manner });
@@ -62,11 +60,11 @@ fn write(sheet: &mut Sheet<'_>, look: Look, staging: &Staging<'_>, area: Area) {
         }
         signature.draw(sheet, area);
         sheet.draw(block, area.x, area.y + signature.above());
-    } else if staging.camera.is_some() {
-        let is_taped = is_over_footage && look == Look::Poster;
+    } else if is_over_footage {
+        let is_taped = look == Look::Poster;
         let block = if is_taped { labels::taped(sheet, area, manner) } else { sheet.set(area, manner) };
         let area = Area { y: area.y + (area.height - block.height) / 2.0, height: block.height, ..area };
-        if is_over_footage && !is_taped {
+        if !is_taped {
             plate(sheet, look, inked(area, &block).inset(-PLATE_PADDING));
         }
         sheet.draw(block, area.x, area.y);
@@ -77,6 +75,24 @@ fn write(sheet: &mut Sheet<'_>, look: Look, staging: &Staging<'_>, area: Area) {
 
 fn is_filled(sheet: &Sheet<'_>, camera: &Camera<'_>) -> bool {
     camera.frame.height >= sheet.area.height - 2.0
+}
+
+/// Continues footage that can't fill the frame with a blurred copy that does.
+fn blur_behind(sheet: &mut Sheet<'_>, camera: &Camera<'_>) -> Option<()> {
+    let source = camera.source;
+    let scale = source.filling(sheet.area);
+    let image = around(centre(sheet.area), source.width * scale, source.height * scale);
+    let small = source.picture.part(part(image, sheet.area), BLURRED.width, BLURRED.height)?.into_rgb8();
+    let dimmed = |level: u8| (f32::from(level) * BLURRED_LIGHT) as u8;
+    let blurred = image::imageops::fast_blur(&small, BLUR);
+    let pixels = blurred.pixels().flat_map(|pixel| pixel.0.map(dimmed).into_iter().chain([u8::MAX]));
+    let pixmap = Pixmap::from_vec(pixels.collect(), IntSize::from_wh(BLURRED.width, BLURRED.height)?)?;
+    let canvas = &mut sheet.canvas.0;
+    let across = canvas.width() as f32 / BLURRED.width as f32;
+    let down = canvas.height() as f32 / BLURRED.height as f32;
+    let paint = PixmapPaint { quality: FilterQuality::Bilinear, ..PixmapPaint::default() };
+    canvas.draw_pixmap(0, 0, pixmap.as_ref(), &paint, Transform::from_scale(across, down), None);
+    Some(())
 }
 
 /// The part of its area that the block's lines take.
@@ -131,20 +147,19 @@ fn plate(sheet: &mut Sheet<'_>, look: Look, plate: Area) {
 }
 
 /// The look's pattern, over the whole frame.
-fn ground(sheet: &mut Sheet<'_>, look: Look, middle: (f32, f32)) {
+fn ground(sheet: &mut Sheet<'_>, look: Look) {
     let card = sheet.area;
     let tone = sheet.tone;
     let [accent, second, deep] = tone.art;
     sheet.fill(rectangle(card), tone.ground);
     match look {
-        Look::Poster => poster::rays(sheet, middle),
+        Look::Poster => poster::dots(sheet),
         Look::Editorial => {}
         Look::Soft => {
             sheet.fill(soft::hill(card, 1_100.0, 50.0, 3.4), tone.soft);
             sheet.fill(soft::hill(card, 1_600.0, 40.0, 1.9), accent);
             sheet.fill(soft::hill(card, 1_640.0, 46.0, 3.3), second);
             sheet.fill(soft::hill(card, 1_790.0, 36.0, 0.6), deep);
-            sprigs(sheet);
         }
         Look::Classic => {
             classic::border(sheet, card.inset(26.0), tone);
@@ -158,11 +173,4 @@ fn ground(sheet: &mut Sheet<'_>, look: Look, middle: (f32, f32)) {
             }
         }
     }
-}
-
-/// In the top corners, above any words.
-fn sprigs(sheet: &mut Sheet<'_>) {
-    let [accent, second, _] = sheet.tone.art;
-    sheet.fill(soft::sprig((sheet.area.width + 10.0, -20.0), 310.0, 224.0), second);
-    sheet.fill(soft::sprig((-20.0, 10.0), 250.0, 104.0), accent);
 }

@@ -49,7 +49,7 @@ pub struct Staging<'a> {
     /// With the signature, if there is one. `None` if the scene has no words.
     pub words: Option<Area>,
     pub signature: Option<Signature>,
-    /// Footage that doesn't fill the frame lies on the look's ground.
+    /// Footage that doesn't fill the frame lies on a blurred copy of itself.
     pub camera: Option<Camera<'a>>,
     curve: Option<Curve>,
 }
