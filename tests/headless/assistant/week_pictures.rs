@@ -139,7 +139,7 @@ fn cards_show_only_chosen_photos_and_a_repeat_changes_nothing() {
     assert_eq!(json!([again["added"], again["unchanged"], drafts(&scene.laptop)]), json!([[], 3, week]));
     let unused = offered(&self::brief(&scene, next_week() + 14.days()));
     assert!(unused.len() == 3 && [room, flour, dim].iter().all(|photo| unused.contains(photo)), "{unused:?}");
-    assert_eq!(offered(&self::brief(&scene, next_week() + 28.days())).len(), 5, "a photo returns after three weeks");
+    assert_eq!(offered(&self::brief(&scene, next_week() + 21.days())).len(), 5, "a photo returns after two weeks");
 }
 
 #[test]
@@ -366,4 +366,26 @@ fn an_accepted_name_reaches_the_description_and_is_undone_in_one_step() {
     is_called("Whitby");
     scene.ask("undo", json!({ "undo": scene.ask("list_changes", json!({}))["redo"][0]["undo"] }));
     is_called("Nora’s Oven");
+}
+
+#[test]
+fn the_writers_look_replaces_a_guessed_one_and_never_a_chosen_one() {
+    for (chosen, expected) in [(None, "classic"), (Some("poster"), "poster")] {
+        let scene = Scene::bare();
+        let site = Site::empty();
+        let css = "h1{text-transform:uppercase}";
+        site.put("/", 200, format!("<style>{css}</style><h1>Stone Wheel</h1><p>{}</p>", SOURCES.join(" ")));
+        scene.ask("change_settings", json!({ "settings": { "private_servers": [site.exception()] } }));
+        let proposal = scene.ask("propose_persona", json!({ "url": site.url() }))["proposal"].take();
+        let persona = scene.ask("accept_persona", json!({ "proposal": proposal }))["persona"].take();
+        if let Some(look) = chosen {
+            scene.ask("save_look", json!({ "persona": persona, "look": look }));
+        }
+        for look in ["classic", "soft"] {
+            let mut answer = answer(&scene.ask("get_week_brief", json!({ "persona": persona })));
+            answer["look"] = json!(look);
+            scene.ask("import_week_plan", json!({ "persona": persona, "text": answer.to_string() }));
+            assert_eq!(scene.ask("get_look", json!({ "persona": persona })), expected);
+        }
+    }
 }

@@ -19,8 +19,10 @@ use jiff::Timestamp;
 
 use super::slots::Place;
 use super::stored::Entry;
-use super::{REST_S, reel};
+use super::{WEEK_S, reel};
 
+/// After this, a photo may be posted again.
+const REST_S: i64 = 2 * WEEK_S;
 /// The newest are looked at.
 const PHOTOS_MAX: usize = 500;
 /// Pixels of the longer and of the shorter side. A smaller picture is an icon.
@@ -40,9 +42,11 @@ pub(super) fn in_use(posts: &[Post], history: &[Entry], around: Timestamp, repla
         let mut drafts = replaced.iter().filter_map(|place| place.entry.as_ref());
         entry.own_photos().is_empty() && drafts.any(|one| one.post.id == entry.post.id)
     };
-    let open = history.iter().filter(|entry| entry.is_open() && entry.time.at >= plus(around, -REST_S));
+    let since = plus(around, -REST_S);
+    let posts = posts.iter().filter(|post| post.schedule.as_ref().is_none_or(|time| time.at >= since));
+    let open = history.iter().filter(|entry| entry.is_open() && entry.time.at >= since);
     let staying = open.filter(|entry| !is_replaced(entry)).map(|entry| &entry.post);
-    posts.iter().chain(staying).flat_map(|post| post.draft.images()).collect()
+    posts.chain(staying).flat_map(|post| post.draft.images()).collect()
 }
 
 #[derive(Debug)]

@@ -64,14 +64,10 @@ pub struct Post {
     pub poll: Vec<String>,
     /// The words of the card's headline to stress. May be empty.
     pub(super) stress: String,
-    /// Names of icons for a card without a photo. May be empty.
-    pub(super) icon: String,
     /// The photo of each of `slides`.
     pub(super) slide_photos: Vec<Option<u32>>,
     /// Of all of its photos.
     pub(super) subjects: Marks,
-    /// As `icon`, by a slide's headline.
-    pub(super) slide_icons: Fields,
     /// The writer wants its card and slides played as a video.
     pub(super) wants_reel: bool,
     /// The writer gave a `card` without words, rather than leaving it out.
@@ -100,6 +96,7 @@ impl Plan {
     pub(super) fn remark(&mut self, name: &str, value: Option<&Value>) {
         match name {
             "business" => self.remarks.business = business(value),
+            "look" => self.remarks.look = serde_json::from_value(plain(value).to_lowercase().into()).ok(),
             "preferences" => self.remarks.preferences = feedback::read_preferences(value),
             // earlier requests asked for these
             "general" | "backdrops" => {}
@@ -213,11 +210,6 @@ fn says_yes(value: Option<&Value>) -> bool {
     value.and_then(Value::as_bool).unwrap_or_else(|| plain(value).eq_ignore_ascii_case("true"))
 }
 
-/// With commas between them, also if they came as a list.
-fn icons(names: &str) -> String {
-    shortened(&names.replace('\n', ", "), HEADLINE_MAX)
-}
-
 /// Each with its `#`. Some may be no valid hashtags.
 pub(super) fn tags(value: Option<&Value>) -> Vec<String> {
     let all = lines(value).join(",").replace(' ', "");
@@ -262,14 +254,12 @@ pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
     };
     // these may stand in the card or beside it, and are none of its words
     let stress = card.remove("stress").unwrap_or_else(|| text("stress"));
-    let icon = card.remove("icon").unwrap_or_else(|| text("icon"));
+    card.remove("icon");
     let photo_in_card = card.remove("photo").map(Value::String);
     let subject_in_card = card.remove("subject").map(Value::String);
     let photo = number(fields.get("photo")).or_else(|| number(photo_in_card.as_ref()));
     card.retain(|_, text| text.contains(char::is_alphanumeric));
     let points = fields.get("slides").and_then(Value::as_array).into_iter().flatten();
-    let icon_of = |point: &Value| Some((slide(point).0, icons(&plain(Some(point.get("icon")?)))));
-    let slide_icons = points.clone().filter_map(icon_of).collect();
     let of_points = points.clone().map(|point| (number(point.get("photo")), point.get("subject")));
     let subjects = looks::marks(of_points.chain([(photo, fields.get("subject").or(subject_in_card.as_ref()))]));
     let (slides, slide_photos) = points
@@ -299,10 +289,8 @@ pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
         declines_card: card.is_empty() && fields.contains_key("card"),
         card,
         stress: shortened(&stress, HEADLINE_MAX),
-        icon: icons(&icon),
         slides,
         slide_photos,
-        slide_icons,
         poll: lines(fields.get("poll")),
     };
     Some(post).filter(|post| !post.text.is_empty())

@@ -242,6 +242,7 @@ impl Week {
         } else {
             "\n  \"items\": [\"one object for each item of the owner's notes\"],"
         };
+        let look = self.form.optional(wording::LOOK);
         let other_fields = self.form.optional(OTHER_FIELDS);
         format!(
             r#"Answer with one JSON object in a code block, in this shape. Copy `plan` as it is.
@@ -250,7 +251,7 @@ impl Week {
 {{
   "plan": "{code}",
   "writer": "your model's name",
-  "business": "its name as the material gives it, which may differ from the one below",{photo_lists}{items}
+  "business": "its name as the material gives it, which may differ from the one below",{look}{photo_lists}{items}
   "posts": [
     {{
       "slot": "YYYY-MM-DD HH:MM",

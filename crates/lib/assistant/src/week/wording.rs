@@ -92,8 +92,9 @@ the other posts: no teasers, no \"part 2\", and no point twice. Of release notes
 words: leave out what is doubtful, and don't give a guest's words as the owner's.";
 
 const PHOTO_ADVICE: &str = "\
-- Photos lead: prefer topics that a good photo shows, the owner's own first. Give nearly every post a `photo` that fits, and each \
-slide too where one fits. Use none twice, and no poor one: an `icon` is better than a repeated or unrelated photo.
+- Photos lead: prefer topics that a good photo shows, the owner's own first. At most two posts a week lack a `photo` that fits, polls \
+and quotations included: change the topic rather than take a poor or unrelated one. Give slides one too where it fits. Use none twice. \
+A photo from an earlier week must make another point.
 - The card's headline goes with the photo and adds to it. A portrait's headline introduces its person. For a picture with its own \
 lettering, write `\"card\": null`.
 ";
@@ -102,7 +103,7 @@ pub(super) fn photo_rule(form: Form) -> String {
     let advice = match form {
         Form::Full => PHOTO_ADVICE,
         Form::Short => {
-            "- Give nearly every post a `photo` that fits. Use none twice, and none that is poor or has lettering.\n"
+            "- Give all but two posts a `photo` that fits. Use none twice, and none that is poor or has lettering.\n"
         }
     };
     format!(
@@ -141,12 +142,14 @@ photo. The last says how to act, and its `text` the trade and town. Reuse other 
 pub(super) const CARD_FIELDS: &str = "\
 - `card`: `headline` (up to 60 characters), `stress` (the word or two of it that matter most) and, only if needed, `text` (up to 80, \
 line breaks are kept), `price` (only the amount) for an offer, `date` and `place` for an event, or `items` (a numbered list of up to 5 \
-short lines, so not for hours or prices). A quotation's `headline` is the exact words (up to 140 characters), and `author` who said them.";
+short lines, so not for hours or prices). A quotation's `headline` is at most 15 of its exact words in a row, and `author` who said them.";
 
 pub(super) const OTHER_FIELDS: &str = "
-- `icon`: in a card or a slide without a photo, the names of three or four Phosphor icons, which are drawn together as one scene: its subject first, then different things that go with it, as in \"bread, grains, oven\". Name everyday objects that look right for this business, not symbols, and lead each post with another.
 - `slides`: each has a `headline` (up to 50 characters) and a `text` (up to 140) that says more than it. Some networks show them as a thread.
 - `shot`: for a post without a photo, the one photo that the owner could take for it with a phone, in a few words.";
+
+pub(super) const LOOK: &str = r#"
+  "look": "the one that suits this trade: poster (loud: street food, gyms), editorial (design, fashion, flowers), soft (cafés, care, children), classic (inns, wine, law) or clean (clinics, trades, software)","#;
 
 pub(super) const PHOTO_LISTS: &str = r#"
   "poor": ["the numbers of photos that are blurred, clipped, overexposed or screenshots, or have lettering"],"#;

@@ -34,7 +34,7 @@ fn an_answer_reads_the_same_however_it_was_copied() {
         (clean.posts[0].source, clean.posts[0].photo, texts(&clean)),
         (Some(1), Some(4821), TEXTS.map(String::from).into())
     );
-    let remarks = Remarks { business: "Joe's Bakery".into(), poor: vec![3333], preferences: vec![] };
+    let remarks = Remarks { business: "Joe's Bakery".into(), poor: vec![3333], ..Remarks::default() };
     let mut opens = false;
     let mut curl = |letter: char| match letter {
         '"' => {

@@ -3,6 +3,7 @@
 use assistant::week::looks::{Picture, Remarks, Wanted};
 use assistant::week::{Checker, Photo, Plan, Week};
 use domain::id::MediaId;
+use domain::looks::Look;
 use proptest::proptest;
 use serde_json::{Value, json};
 
@@ -76,7 +77,7 @@ fn every_kind_of_card_shows_the_chosen_photo_and_words() {
         let first = &picture.slides[0];
         assert_eq!((first.template.as_str(), first.photo, picture.bare), (template, Some(media(RYE)), None));
         assert_eq!((first.title(), picture.design.stress.as_str()), ("Worth the ferry ride", "ferry ride"));
-        assert_eq!(picture.design.icon, "boat, anchor");
+        assert!(picture.design.icon.is_empty() && !first.fields.contains_key("icon"));
     }
 }
 
@@ -189,16 +190,12 @@ fn no_slide_is_nearly_empty() {
 }
 
 #[test]
-fn a_slide_keeps_its_icon() {
-    let slides = json!([
-        { "headline": "Mix", "text": "Flour meets water.", "icon": "bowl-food" },
-        "Wait",
-        { "headline": "Bake", "text": "An hour on stone.", "icon": ["oven", "fire"] },
-    ]);
-    let with_icons = json!({ "card": { "headline": "How it is made", "icon": "bread" }, "slides": slides });
-    let designs = pictures_of(json!({}), json!([with_icons]))[0].designs();
-    let icons: Vec<String> = designs.into_iter().map(|design| design.icon).collect();
-    assert_eq!(icons, ["bread", "bowl-food", "oven, fire"], "a merged slide shifts none");
+fn a_look_counts_only_if_it_is_one_of_the_five() {
+    let look = |name: Value| Remarks::of(&read(json!({ "look": name }), json!([{}]))).look;
+    assert_eq!(look(json!(" Classic ")), Some(Look::Classic));
+    assert_eq!([json!("rustic"), json!("poster or soft"), json!(3), Value::Null].map(look), [None; 4]);
+    let pasted = format!("{}\n{}", week().brief(), json!({ "slot": "2030-01-07 10:00", "text": "Come in." }));
+    assert_eq!(Remarks::of(&Plan::read(&pasted).unwrap()).look, None, "the brief's example says nothing");
 }
 
 #[test]

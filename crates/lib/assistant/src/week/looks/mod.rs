@@ -4,12 +4,10 @@ mod carousel;
 mod reel;
 mod subject;
 
-use std::collections::BTreeMap;
-
 use domain::document::plan_feedback::Preference;
 use domain::id::MediaId;
 use domain::image_cards::Slide;
-use domain::looks::{Design, Subject};
+use domain::looks::{Design, Look, Subject};
 use domain::text::link;
 
 pub use self::reel::{Reels, ask_for};
@@ -27,6 +25,8 @@ const NAME_MAX: usize = 60;
 pub struct Remarks {
     /// The business's name as the writer reads it. May be empty.
     pub business: String,
+    /// The look that suits its trade.
+    pub look: Option<Look>,
     /// The photos that are blurred, clipped or lettered, by number.
     pub poor: Vec<u32>,
     /// Unchecked: see [`super::edits::evidence`].
@@ -69,8 +69,6 @@ pub struct Picture {
     pub slides: Vec<Slide>,
     /// That of the first slide. The others share its variation.
     pub design: Design,
-    /// The other slides' icons, by headline.
-    pub icons: BTreeMap<String, String>,
     /// The writer's description of the first photo. May be empty.
     pub alt: String,
     /// The photos that the writer chose. `None` stands for a number that no photo has.
@@ -95,10 +93,7 @@ impl Picture {
 
     /// One for each slide.
     pub fn designs(&self) -> Vec<Design> {
-        let of_point = |point: &Slide| {
-            let icon = point.fields.get("headline").and_then(|headline| self.icons.get(headline));
-            Design { variation: self.design.variation, icon: icon.cloned().unwrap_or_default(), ..Design::default() }
-        };
+        let of_point = |_| Design { variation: self.design.variation, ..Design::default() };
         std::iter::once(self.design.clone()).chain(self.slides.iter().skip(1).map(of_point)).collect()
     }
 
@@ -125,8 +120,7 @@ impl Picture {
             is_reel,
             bare: first.filter(|_| !post.has_card_words()),
             slides,
-            icons: post.slide_icons.clone(),
-            design: Design { stress: post.stress.clone(), icon: post.icon.clone(), ..Design::default() },
+            design: Design { stress: post.stress.clone(), ..Design::default() },
             alt: if first.is_some() && first == writers { post.alt.clone() } else { String::new() },
             chosen: post.photo.into_iter().chain(of_points().flatten()).map(media).collect(),
         }
