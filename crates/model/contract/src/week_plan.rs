@@ -32,6 +32,18 @@ pub struct DraftWeek {
     pub from: Option<Date>,
     /// Fills no slot, and only has the model write the drafts that are there.
     pub write_only: bool,
+    /// By default the model writes, and the rules fill the slots if it is missing or fails.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub by: Option<DraftedBy>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum DraftedBy {
+    /// If the model is missing or fails, its slots stay free. One that is too small to plan rewords the rules' drafts.
+    Writer,
+    /// No model is asked.
+    Rules,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -47,6 +59,9 @@ pub struct WeekDrafted {
     /// Set if the model only reworded drafts, because its context is too small to plan a week.
     #[serde(default)]
     pub short_context: Option<ShortContext>,
+    /// What else the user should know about the model's posts, in their language.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub notes: Vec<String>,
 }
 
 /// In tokens.
@@ -90,6 +105,9 @@ pub struct PlannedDrafts {
 pub struct PlanRun {
     pub persona: PersonaId,
     pub running: bool,
+    /// Only if a model plans the whole week. It stays as it was when the run ended.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub step: Option<PlanStep>,
     /// The drafts that the model has written, and has to write. Both are 0 while the slots are filled.
     pub done: u32,
     pub total: u32,
@@ -98,6 +116,15 @@ pub struct PlanRun {
     /// As in [`WeekDrafted`].
     pub shortfall: Option<Shortfall>,
     pub stopped: Option<ApiError>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PlanStep {
+    Writing,
+    /// It was asked again for the posts that failed a check.
+    Correcting,
+    LastLook,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -10,7 +10,7 @@ use engine_core::engine::Engine;
 use llm::{Message, Role, estimate_tokens};
 
 use super::config::{self, Choice};
-use super::jobs::Job;
+use super::jobs::{Arriving, Job};
 use super::model::Model;
 
 /// What every provider allows in one answer.
@@ -74,6 +74,11 @@ impl<'a> Conversation<'a> {
         }))
     }
 
+    /// Follows the next answer.
+    pub fn arriving(&self) -> Arriving {
+        self.job.arriving()
+    }
+
     /// Sends the request with `image`, a data URL. `None` if the task is too much for the model, though smaller ones may work.
     #[boxed::boxed]
     pub async fn first_answer(&mut self, image: Option<String>) -> Result<Option<String>, ApiError> {
@@ -93,14 +98,14 @@ impl<'a> Conversation<'a> {
         }
     }
 
-    /// `None` if the model's context has no room for a second answer, or the request fails.
+    /// `None` if the model's context has no room for a second answer.
     #[boxed::boxed]
-    pub async fn follow_up(&mut self, request: String) -> Option<String> {
+    pub async fn follow_up(&mut self, request: String) -> Result<Option<String>, ApiError> {
         if !self.has_room_for_follow_up {
-            return None;
+            return Ok(None);
         }
         self.messages.push(Message::new(Role::User, request));
-        self.ask().await.ok()
+        self.ask().await.map(Some)
     }
 
     /// The model has failed. If it is local, it gets no further long task until the program restarts.

@@ -77,6 +77,12 @@ impl<'a> Job<'a> {
         });
     }
 
+    /// Empties the job's text, and follows the next answer.
+    pub fn arriving(&self) -> Arriving {
+        self.report(|progress| progress.text.clear());
+        Arriving(self.progress.subscribe())
+    }
+
     /// Runs `work` until it ends or the job is cancelled. Cancelling drops it, which closes its connection.
     pub async fn run<T>(&self, work: impl Future<Output = Result<T, ApiError>>) -> Result<T, ApiError> {
         tokio::select! {
@@ -85,6 +91,24 @@ impl<'a> Job<'a> {
             () = raised(self.jobs.closing.subscribe()) => Err(ModelFault::Cancelled.into()),
             result = work => result,
         }
+    }
+}
+
+/// A model's answer while it arrives. It starts again if the request is repeated.
+#[derive(Debug)]
+pub struct Arriving(watch::Receiver<Progress>);
+
+impl Arriving {
+    pub fn so_far(&self) -> String {
+        self.0.borrow().text.clone()
+    }
+
+    /// Waits until the text changes, and returns all of it.
+    pub async fn more(&mut self) -> String {
+        if self.0.changed().await.is_err() {
+            std::future::pending::<()>().await;
+        }
+        self.so_far()
     }
 }
 

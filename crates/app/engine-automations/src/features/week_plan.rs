@@ -1,7 +1,9 @@
 //! The step that plans next week. It makes drafts as "Plan my week" does, and schedules none (ADR 188).
 
-use contract::week_plan::{DraftWeek, ListPlannedDrafts, Shortfall};
+use contract::models::ModelFault;
+use contract::week_plan::{DraftWeek, DraftedBy, ListPlannedDrafts, Shortfall};
 use domain::automation::{Effect, Level, Outcome, Trigger, Why};
+use engine_assistant::ai::model::has_model;
 use engine_core::dispatch::Call;
 use jiff::civil::Weekday;
 use jiff::tz::TimeZone;
@@ -38,7 +40,13 @@ pub(crate) async fn prepare(runner: &Runner, turn: Turn<'_>) -> Result<Effect, H
         chosen: None,
         is_only_persona: false,
     };
-    let week = call.run(DraftWeek { persona: rule.text.persona, accounts, from, write_only: false }).await?;
+    let by = has_model(engine, rule.text.persona).await.then_some(DraftedBy::Writer);
+    let week = call.run(DraftWeek { persona: rule.text.persona, accounts, from, write_only: false, by }).await?;
+    // the next attempt writes the missing posts, as after a computer has woken up without its network
+    match week.stopped.filter(|_| by.is_some()) {
+        Some(error) if error.model != Some(ModelFault::Cancelled) => return Err(error.into()),
+        _ => {}
+    }
     let mut count = week.added.len();
     // an earlier attempt ended with the program, after it had stored drafts
     if run.lease.is_some() || run.attempts > 0 {

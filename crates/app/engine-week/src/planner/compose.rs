@@ -18,6 +18,7 @@ use super::steps::Placed;
 use super::{Planner, format_name, proposal, true_days};
 
 /// A draft that isn't stored yet.
+#[derive(Clone)]
 pub(super) struct Composed {
     pub draft: Draft,
     pub proposal: Proposal,

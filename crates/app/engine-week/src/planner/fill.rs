@@ -5,12 +5,12 @@ use std::ops::Range;
 
 use contract::ApiError;
 use contract::models::ModelFault;
-use contract::week_brief::WeekImported;
-use contract::week_plan::{DraftWeek, Shortfall, Topic, WeekDrafted};
-use domain::id::{AccountId, MediaId, PersonaId, PostId};
+use contract::week_plan::{DraftWeek, DraftedBy, PlanStep, Shortfall, Topic, WeekDrafted};
+use domain::id::{AccountId, MediaId, PostId};
 use domain::job::plus;
 use domain::mutation::Since;
 use domain::{Mutation, Reject};
+use engine_assistant::ai::bad_request;
 use engine_assistant::ai::conversation::has_capable_model;
 use engine_assistant::ai::jobs::Job;
 use engine_assistant::ai::model::Model;
@@ -19,11 +19,12 @@ use engine_core::dispatch::{Call, handler};
 use jiff::Timestamp;
 use tokio::sync::Mutex;
 
+use super::capable::{Drafting, Ending, count};
 use super::news_import::unread_notes;
-use super::runs::{Cancellation, Progress, Run};
+use super::runs::Run;
 use super::slots::{Place, Slot};
 use super::stored::{self, Entry};
-use super::{DAY_S, Planner, brief, check_accounts, last_look, own, persona_of, proposal, slots, steps};
+use super::{DAY_S, Planner, brief, check_accounts, last_look, own, persona_of, proposal, slots};
 
 #[handler]
 async fn draft_week(call: &Call, command: DraftWeek) -> Result<WeekDrafted, ApiError> {
@@ -36,19 +37,42 @@ async fn draft_week(call: &Call, command: DraftWeek) -> Result<WeekDrafted, ApiE
     let _one_at_a_time = run.planning.lock().await;
     let progress = run.start(engine, persona);
     own::give_accounts(call, persona).await?;
-    let drafting = Drafting { call, persona, progress: &progress, cancellation: &cancellation };
+    let accounts = &command.accounts;
+    let drafting = Drafting { call, persona, accounts, progress: &progress, cancellation: &cancellation };
     let mut result = WeekDrafted::default();
     let mut model = None;
-    let planned = drafting.plan(&command, &week, &mut model, &mut result).await;
-    if !command.write_only && !matches!(planned, Ok(true)) {
+    let ending = match command.by {
+        Some(DraftedBy::Rules) => Ending::Incapable,
+        _ => drafting.plan(&command, &week, &mut model, &mut result).await.unwrap_or_else(Ending::Stopped),
+    };
+    let needs_writer = command.by == Some(DraftedBy::Writer);
+    let is_hosted = model.as_ref().is_some_and(|model| !model.local);
+    let ending = match ending {
+        Ending::NoPlan if needs_writer && is_hosted => {
+            Ending::Stopped(bad_request(engine.texts().week_plan.writer_no_plan()))
+        }
+        other => other,
+    };
+    let needs_rules = match ending {
+        Ending::Planned => false,
+        Ending::Stopped(_) => !needs_writer,
+        Ending::NoPlan | Ending::Incapable | Ending::ShortContext(_) => true,
+    };
+    if needs_rules && !command.write_only {
         let _choosing = run.choosing.lock().await;
-        (result.added, result.shortfall) = drafting.fill(&command.accounts, &week).await?;
+        let (added, shortfall) = drafting.fill(&week).await?;
+        result.added = stored::by_time(engine, persona, &[result.added, added].concat()).await?;
+        result.shortfall = shortfall;
     }
     progress.report(|progress| progress.shortfall = result.shortfall);
-    result.stopped = match planned {
-        Ok(true) => drafting.take_last_look(model).await.err(),
-        Ok(false) => drafting.write(model, &mut result.written).await.err(),
-        Err(error) => Some(error),
+    if let Ending::ShortContext(short) = ending {
+        result.short_context = Some(short);
+    }
+    result.stopped = match ending {
+        Ending::Planned => drafting.take_last_look(model).await.err(),
+        Ending::Stopped(error) => Some(error),
+        _ if command.by == Some(DraftedBy::Rules) => None,
+        _ => drafting.write(model, &mut result.written).await.err(),
     };
     progress.report(|progress| progress.stopped.clone_from(&result.stopped));
     Ok(result)
@@ -60,20 +84,13 @@ struct Pending {
     photo: Option<MediaId>,
 }
 
-struct Drafting<'a> {
-    call: &'a Call,
-    persona: PersonaId,
-    progress: &'a Progress<'a>,
-    cancellation: &'a Cancellation,
-}
-
 impl Drafting<'_> {
     async fn open_model(&self, job: &Job<'_>) -> Result<Model, ApiError> {
         let opening = Box::pin(Model::open(&self.call.engine, Some(self.persona)));
         self.cancellation.run(Box::pin(job.run(opening))).await
     }
 
-    /// Has a capable model plan the free slots and those of unwritten drafts. Returns whether it did, and leaves `model` open.
+    /// Has a capable model plan the free slots and those of unwritten drafts. It leaves `model` open.
     #[boxed::boxed]
     async fn plan(
         &self,
@@ -81,12 +98,17 @@ impl Drafting<'_> {
         days: &Range<Timestamp>,
         model: &mut Option<Model>,
         result: &mut WeekDrafted,
-    ) -> Result<bool, ApiError> {
+    ) -> Result<Ending, ApiError> {
         let (engine, persona) = (&*self.call.engine, Some(self.persona));
+        let job = Job::begin(engine, None)?;
         if !has_capable_model(engine).await? {
-            return Ok(false);
+            // the rules make drafts for it only if it is there to reword them
+            if command.by == Some(DraftedBy::Writer) {
+                *model = Some(self.open_model(&job).await?);
+            }
+            return Ok(Ending::Incapable);
         }
-        let planner = Planner::new(self.call, persona, &command.accounts, days.start).await?;
+        let planner = Planner::new(self.call, persona, self.accounts, days.start).await?;
         let candidates = planner.candidates(planner.first_day()).await?;
         let days = if command.write_only { engine.now()..plus(engine.now(), 21 * DAY_S) } else { days.clone() };
         let mut places = planner.places(&days, &candidates, Entry::is_unwritten).await?;
@@ -94,31 +116,28 @@ impl Drafting<'_> {
         places.truncate(brief::SLOTS_MAX);
         // notes are read even if the week is full
         if places.is_empty() && (command.write_only || unread_notes(engine, self.persona).await?.is_empty()) {
-            return Ok(false);
+            return Ok(Ending::Incapable);
         }
         let week = planner.week(&places, candidates).await?.for_writer();
-        let job = Job::begin(engine, None)?;
         let model = model.insert(self.open_model(&job).await?);
-        let asking = planner.ask_for_plan(model, week, &places, &mut result.short_context);
-        let Some(planned) = self.cancellation.run(asking).await? else { return Ok(false) };
-        let (run, mut stored) = (Run::of(engine, self.persona), WeekImported::default());
-        let is_filled = |place: &Place| place.entry.is_some() || planned.post_in(place).is_some();
-        result.shortfall = (!places.iter().all(is_filled)).then_some(Shortfall::NoTopics);
-        let _choosing = run.choosing.lock().await;
-        let designed = steps::design(&planner, planned, &model.name, &mut stored).await?;
-        let for_reels = steps::store(&planner, designed, None, &mut stored).await?;
-        planner.make_reels(planner.around, &for_reels).await;
-        result.written = u32::try_from(stored.added.len()).unwrap_or(u32::MAX);
-        stored.added.retain(|post| planner.history.iter().all(|entry| entry.post.id != *post));
+        let (stored, ending) = self.ask_for_plan(model, week, days.clone(), &places).await?;
+        result.written = count(stored.added.len());
+        result.notes = stored.notes;
         result.added = stored.added;
-        Ok(true)
+        result.added.retain(|post| planner.history.iter().all(|entry| entry.post.id != *post));
+        if matches!(ending, Ending::Planned) && result.written < count(places.len()) {
+            let free = Planner::new(self.call, persona, self.accounts, days.start).await?.free_slots(&days).await?;
+            let is_free = |place: &Place| free.iter().any(|slot| slot.at == place.slot.at);
+            result.shortfall = places.iter().any(is_free).then_some(Shortfall::NoTopics);
+        }
+        Ok(ending)
     }
 
     /// Has the model that planned take a last look. If it fails or is stopped, the drafts stay unread, and the plan says so.
     #[boxed::boxed]
     async fn take_last_look(&self, model: Option<Model>) -> Result<(), ApiError> {
         let Some(model) = model else { return Ok(()) };
-        self.progress.report(|_| ());
+        self.progress.report(|progress| progress.step = Some(PlanStep::LastLook));
         match self.cancellation.run(last_look::ask(self.call, self.persona, &model)).await {
             Ok(Some(answer)) => drop(last_look::import(self.call, self.persona, answer).await?),
             Ok(None) => {}
@@ -128,12 +147,8 @@ impl Drafting<'_> {
     }
 
     #[boxed::boxed]
-    async fn fill(
-        &self,
-        accounts: &[AccountId],
-        week: &Range<Timestamp>,
-    ) -> Result<(Vec<PostId>, Option<Shortfall>), ApiError> {
-        let mut planner = Planner::new(self.call, Some(self.persona), accounts, week.start).await?;
+    async fn fill(&self, week: &Range<Timestamp>) -> Result<(Vec<PostId>, Option<Shortfall>), ApiError> {
+        let mut planner = Planner::new(self.call, Some(self.persona), self.accounts, week.start).await?;
         let mut slots = planner.free_slots(week).await?;
         let candidates = planner.candidates(planner.first_day()).await?;
         planner.make_room(&mut slots, &candidates, week);
@@ -180,7 +195,7 @@ impl Drafting<'_> {
 
     /// Has the model write each unwritten draft, the soonest first, and counts those that it wrote.
     #[boxed::boxed]
-    async fn write(&self, model: Option<Model>, count: &mut u32) -> Result<(), ApiError> {
+    async fn write(&self, model: Option<Model>, written_count: &mut u32) -> Result<(), ApiError> {
         let (engine, persona) = (&*self.call.engine, Some(self.persona));
         if self.cancellation.is_cancelled() {
             return Err(ModelFault::Cancelled.into());
@@ -192,7 +207,8 @@ impl Drafting<'_> {
             return Ok(());
         }
         let job = Job::begin(engine, None)?;
-        self.progress.report(|progress| progress.total = u32::try_from(unwritten.len()).unwrap_or(u32::MAX));
+        self.progress
+            .report(|progress| (progress.step, progress.done, progress.total) = (None, 0, count(unwritten.len())));
         let model = match model {
             Some(model) => model,
             None => self.open_model(&job).await?,
@@ -211,7 +227,7 @@ impl Drafting<'_> {
                 let written = self.cancellation.run(writing).await?;
                 if !written.model.is_empty() && !written.text.trim().is_empty() {
                     others.push(written.text.clone());
-                    *count += u32::from(planner.rewrite(&entry, written).await?);
+                    *written_count += u32::from(planner.rewrite(&entry, written).await?);
                 }
             }
             self.progress.report(|progress| (progress.done, progress.writing) = (progress.done + 1, None));

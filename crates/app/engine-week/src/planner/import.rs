@@ -1,14 +1,15 @@
-//! `import_week_plan`: takes a pasted answer through the five [`steps`], and says what to ask its writer next.
+//! `import_week_plan`: takes an answer through the five [`steps`], and says what to ask its writer next.
 
 use assistant::week::follow_up;
 use contract::ApiError;
 use contract::week_brief::{ImportWeekPlan, WeekImported};
+use domain::id::{AccountId, PersonaId};
 use engine_assistant::ai::bad_request;
 use engine_core::dispatch::{Call, handler};
 
 use super::news_import::store_items;
 use super::runs::Run;
-use super::steps::{self, Assigned};
+use super::steps::{self, Answer, Assigned};
 use super::{Planner, check_accounts, notes, persona_of, slots};
 
 #[handler]
@@ -28,40 +29,58 @@ pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&st
     let ImportWeekPlan { text, accounts, model, .. } = command;
     check_accounts(call, &accounts)?;
 
-    let answer = steps::parse(engine, persona, text, &model).await?;
+    let mut answer = steps::parse(engine, persona, text, &model).await?;
+    import_answer(call, persona, &accounts, &mut answer, label).await
+}
 
+/// The connected writer's answer comes here again with each post that arrives, so every part must be safe to repeat.
+#[boxed::boxed]
+pub(super) async fn import_answer(
+    call: &Call,
+    persona: PersonaId,
+    accounts: &[AccountId],
+    answer: &mut Answer,
+    label: Option<&str>,
+) -> Result<WeekImported, ApiError> {
+    let engine = &*call.engine;
+    let is_pasted = answer.asked.is_none();
     let run = Run::of(engine, persona);
     let _choosing = run.choosing.lock().await;
-    let mut planner = Planner::new(call, Some(persona), &accounts, answer.start(engine)?).await?;
+    let mut planner = Planner::new(call, Some(persona), accounts, answer.start(engine)?).await?;
     if let Some(piece) = answer.piece() {
         planner.choose_piece(piece).await?;
     }
     let mut result = WeekImported::default();
     let items = store_items(call, persona, &answer.plan.items, &mut result).await?;
-    if answer.plan.posts.is_empty() && !items.are_own {
+    if is_pasted && answer.plan.posts.is_empty() && !items.are_own {
         return Err(bad_request(engine.texts().week_plan.answer_no_plan()));
     }
-    let Assigned { week, posts, missing } = steps::assign(&planner, &answer, &mut result).await?;
+    answer.leave_touched(&planner.history);
+    let Assigned { week, posts, missing } = steps::assign(&planner, answer, &mut result).await?;
 
     let checked = steps::check(week, answer.remarks(), posts).await?;
     // without a code, only its quotations and its earlier drafts show whose plan it is
-    if answer.plan.code.is_none() && checked.quotes_no_source() && result.unchanged == 0 && !items.are_own {
+    if is_pasted && answer.plan.code.is_none() && checked.quotes_no_source() && result.unchanged == 0 && !items.are_own
+    {
         return Err(steps::for_other_persona(engine));
+    }
+    if answer.asked.as_mut().is_some_and(|asked| !asked.accepts(&checked)) {
+        return Ok(result);
     }
     result.notes.extend(checked.left_out.iter().map(|post| notes::left_out(engine, post)));
     result.notes.extend(answer.plan.superseded.iter().map(|post| notes::superseded(engine, post)));
     result.follow_up = follow_up(answer.code().unwrap_or(&checked.week.code), &missing, &checked.failures());
     result.missing = (!missing.is_empty()).then_some(missing.len());
 
-    let designed = steps::design(&planner, checked, &answer.writer, &mut result).await?;
+    let designed = steps::design(&planner, checked, answer, &mut result).await?;
 
     let for_reels = steps::store(&planner, designed, label, &mut result).await?;
     let week_start = slots::week(engine, answer.first_day).map_or(planner.around, |week| week.start);
     planner.make_reels(week_start, &for_reels).await;
 
-    if answer.plan.is_incomplete {
+    if is_pasted && answer.plan.is_incomplete {
         result.notes.push(notes::incomplete(engine, missing.len()));
     }
-    result.left_over = answer.plan.left_over;
+    result.left_over = std::mem::take(&mut answer.plan.left_over);
     Ok(result)
 }

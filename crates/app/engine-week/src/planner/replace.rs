@@ -1,6 +1,8 @@
 //! `replace_planned_draft`: another wording, or another topic.
 
-use assistant::week::looks::{self, Reels};
+use std::sync::Arc;
+
+use assistant::week::looks::{self, Reels, Remarks};
 use contract::ApiError;
 use contract::week_plan::{Another, PlanProblem, PlannedDraftReplaced, ReplacePlannedDraft};
 use domain::document::planned_draft::Proposal;
@@ -15,9 +17,9 @@ use engine_core::engine::Engine;
 
 use super::runs::{Cancellation, Run};
 use super::slots::Place;
-use super::steps::{CheckedPlan, Placed};
+use super::steps::{CheckedPlan, Placed, check};
 use super::stored::{self, Entry};
-use super::{Planner, proposal, reel};
+use super::{Planner, capable, proposal, reel};
 
 #[handler]
 async fn replace_planned_draft(call: &Call, command: ReplacePlannedDraft) -> Result<PlannedDraftReplaced, ApiError> {
@@ -133,11 +135,14 @@ impl Planner {
         let reels = if reel::is_reel(engine, entry).await? { Reels::One } else { Reels::None };
         looks::ask_for(&mut week, reels);
         week.used.extend(entry.planned.proposals.iter().map(|earlier| earlier.topic.clone()));
-        let Ok(Some(CheckedPlan { week, remarks, mut placed, .. })) =
-            self.ask_for_plan(&model, week, &places, &mut None).await
-        else {
+        let Ok(Ok((mut conversation, sheet))) = capable::prepare(&self.call, &model, week.clone()).await else {
             return Ok(None);
         };
+        let Ok(Some(answer)) = conversation.first_answer(sheet).await else { return Ok(None) };
+        let plan = capable::read(answer, week.today).await?;
+        let remarks = Remarks::of(&plan);
+        let posts = places.into_iter().zip(plan.posts).collect();
+        let CheckedPlan { week, remarks, mut placed, .. } = check(Arc::new(week), remarks, posts).await?;
         for Placed { checked, .. } in &mut placed {
             let has_draft = |other: &Entry| other.is_open() && other.proposal.topic.idea == checked.topic.idea;
             checked.topic.idea = checked.topic.idea.filter(|_| !self.history.iter().any(has_draft));

@@ -44,8 +44,16 @@ impl Run {
     }
 
     pub(super) fn start<'a>(&'a self, engine: &'a Engine, persona: PersonaId) -> Progress<'a> {
-        let started =
-            PlanRun { persona, running: true, done: 0, total: 0, writing: None, shortfall: None, stopped: None };
+        let started = PlanRun {
+            persona,
+            running: true,
+            step: None,
+            done: 0,
+            total: 0,
+            writing: None,
+            shortfall: None,
+            stopped: None,
+        };
         *lock(&self.progress) = Some(started);
         let progress = Progress { run: self, engine };
         progress.report(|_| ());
@@ -65,7 +73,9 @@ impl Progress<'_> {
         if let Some(progress) = lock(&self.run.progress).as_mut() {
             change(progress);
         }
-        self.engine.announce(&[Tag::Posts, Tag::Documents, Tag::Ideas, Tag::Media], Origin::Scheduler);
+        // a writer may rename the business, and its queue with it
+        let tags = [Tag::Posts, Tag::Documents, Tag::Ideas, Tag::Media, Tag::Personas, Tag::Queues];
+        self.engine.announce(&tags, Origin::Scheduler);
     }
 }
 

@@ -332,6 +332,13 @@ pub(super) async fn listed(engine: &Engine, persona: Option<PersonaId>) -> Resul
     Ok(entries)
 }
 
+/// Those of the `posts` that aren't in the trash, in the order of their times.
+pub(super) async fn by_time(engine: &Engine, persona: PersonaId, posts: &[PostId]) -> Result<Vec<PostId>, ApiError> {
+    let entries = since(engine, Some(persona), plus(engine.now(), -DAY_S)).await?;
+    let present = entries.iter().filter(|entry| !entry.post.deleted).map(|entry| entry.post.id);
+    Ok(present.filter(|post| posts.contains(post)).collect())
+}
+
 #[boxed::boxed]
 pub(super) async fn find(engine: &Engine, post: PostId) -> Result<Option<Entry>, ApiError> {
     let document = engine.document::<PlannedDraft>(PlannedDraft::id(post)).await?;

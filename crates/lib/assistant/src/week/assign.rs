@@ -50,18 +50,6 @@ pub fn pasted(posts: &[Post], openings: &[Opening<'_>], written: &[&str]) -> Vec
     posts.iter().zip(outcomes).map(|(post, outcome)| outcome.unwrap_or_else(|| free.other_slot(post))).collect()
 }
 
-/// The post for each of the slots that a model was just asked to fill: the one that names it, or else the next spare one.
-pub fn requested(mut posts: Vec<Post>, slots: &[DateTime]) -> Vec<Option<Post>> {
-    let named: Vec<Option<Post>> = slots.iter().map(|slot| take_for(&mut posts, *slot)).collect();
-    let mut spare = posts.into_iter();
-    named.into_iter().map(|post| post.or_else(|| spare.next())).collect()
-}
-
-/// Removes the first post that names this slot.
-pub fn take_for(posts: &mut Vec<Post>, slot: DateTime) -> Option<Post> {
-    posts.iter().position(|post| post.is_for(slot)).map(|at| posts.remove(at))
-}
-
 /// The openings that no post has taken yet, with their positions.
 struct Free<'a>(Vec<(usize, &'a Opening<'a>)>);
 
@@ -165,10 +153,8 @@ mod tests {
     }
 
     #[test]
-    fn a_models_spare_post_fills_the_first_slot_that_no_post_names() {
-        let spare = post(20, "Rye");
-        let named = post(7, "Spelt");
-        let filled = requested(vec![spare.clone(), named.clone()], &[7, 8, 9].map(slot));
-        assert_eq!(filled, [Some(named), Some(spare), None]);
+    fn a_spare_post_fills_the_first_slot_that_no_post_names() {
+        let posts = [post(20, "Rye"), post(7, "Spelt")];
+        assert_eq!(pasted(&posts, &[7, 8, 9].map(empty), &[]), [Moved(1), Placed(0)]);
     }
 }

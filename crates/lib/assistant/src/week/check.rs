@@ -32,7 +32,7 @@ const QUOTED_MIN: usize = 30;
 const PART_MAX: usize = 4_000;
 const MATERIAL_MAX: usize = 400_000;
 
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Checked {
     /// Its source's text is the words that support the post, one quotation a line.
     pub topic: Topic,

@@ -22,12 +22,13 @@ use engine_core::texts::texts;
 use jiff::ToSpan as _;
 
 use super::brief::of_fact;
+use super::capable::{Drafting, Ending};
 use super::own::OwnKind;
-use super::runs::{Cancellation, Run};
+use super::runs::Run;
 use super::slots::{self, Place};
 use super::sources::language_of;
 use super::stored::Entry;
-use super::{OwnWords, Planner, draft_own_words, persona_of, steps};
+use super::{OwnWords, Planner, draft_own_words, persona_of};
 
 /// The posts are spread over this many days, if those have enough free slots.
 const SPREAD_DAYS: i64 = 14;
@@ -42,18 +43,23 @@ async fn draft_piece(call: &Call, command: DraftPiece) -> Result<PieceDrafted, A
     let was_fetched = command.video.is_none() && command.data.is_empty() && command.text.trim().is_empty();
     let (piece, link) = cancellation.run(read::read(call, command)).await?;
     let _one_at_a_time = run.planning.lock().await;
-    let _progress = run.start(engine, persona);
+    let progress = run.start(engine, persona);
     let saved = read::keep(call, persona, &piece, link, was_fetched).await?;
     let mut planner = Planner::new(call, Some(persona), &[], slots::week(engine, None)?.start).await?;
     planner.choose_piece(&short_id(saved.fact.id)).await?;
     let mut result = PieceDrafted::default();
     (result.piece, result.title) = (Some(saved.fact.id), saved.fact.title);
     result.unchanged = u32::try_from(planner.piece_drafts().len()).unwrap_or(u32::MAX);
-    match planner.write_piece(&run, &cancellation).await {
-        Ok(Some(stored)) => (result.added, result.undo, result.written) = (stored.added, stored.undo, true),
-        Ok(None) => {}
-        Err(error) if error.model == Some(ModelFault::Cancelled) => return Err(error),
-        Err(error) => result.stopped = Some(error),
+    let drafting = Drafting { call, persona, accounts: &[], progress: &progress, cancellation: &cancellation };
+    let asked = planner.write_piece(&drafting).await;
+    let (stored, ending) = asked.unwrap_or_else(|error| (WeekImported::default(), Ending::Stopped(error)));
+    result.written = matches!(ending, Ending::Planned) || !stored.added.is_empty();
+    result.added = stored.added;
+    result.undo = stored.undo;
+    match ending {
+        Ending::Stopped(error) if error.model == Some(ModelFault::Cancelled) && !result.written => return Err(error),
+        Ending::Stopped(error) => result.stopped = Some(error),
+        _ => {}
     }
     if !result.written && result.unchanged == 0 {
         let passages = cancellation.run(planner.passages(piece)).await?;
@@ -147,27 +153,18 @@ impl Planner {
         Ok(self.with_piece_drafts(self.slots_ahead(Piece::POSTS_MAX, last).await?))
     }
 
-    /// `None` if there is no capable model, or if somebody has written a post of the piece already.
+    /// It asks nothing if there is no capable model, or if somebody has written a post of the piece already.
     #[boxed::boxed]
-    async fn write_piece(&self, run: &Run, cancellation: &Cancellation) -> Result<Option<WeekImported>, ApiError> {
+    async fn write_piece(&self, drafting: &Drafting<'_>) -> Result<(WeekImported, Ending), ApiError> {
         let engine = &*self.call.engine;
         let is_written = self.piece_drafts().iter().any(|entry| !entry.is_unwritten());
-        if is_written || !has_capable_model(engine).await? {
-            return Ok(None);
-        }
         let places = self.piece_places().await?;
-        if places.is_empty() {
-            return Ok(None);
+        if is_written || places.is_empty() || !has_capable_model(engine).await? {
+            return Ok((WeekImported::default(), Ending::Incapable));
         }
         let week = self.week(&places, Vec::new()).await?.for_writer();
-        let model = cancellation.run(Box::pin(Model::open(engine, self.call.persona()))).await?;
-        let Some(planned) = cancellation.run(self.ask_for_plan(&model, week, &places, &mut None)).await? else {
-            return Ok(None);
-        };
-        let (_choosing, mut stored) = (run.choosing.lock().await, WeekImported::default());
-        let designed = steps::design(self, planned, &model.name, &mut stored).await?;
-        steps::store(self, designed, None, &mut stored).await?;
-        Ok(Some(stored))
+        let model = drafting.cancellation.run(Box::pin(Model::open(engine, self.call.persona()))).await?;
+        drafting.ask_for_plan(&model, week, slots::week(engine, None)?, &places).await
     }
 
     /// Its passages, each with its day.

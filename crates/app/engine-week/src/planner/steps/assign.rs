@@ -15,6 +15,7 @@ use engine_core::engine::Engine;
 use jiff::ToSpan as _;
 use jiff::civil::DateTime;
 
+use super::Round;
 use super::parse::Answer;
 use crate::planner::news_items::{source_of, today};
 use crate::planner::slots::{self, Place};
@@ -42,14 +43,23 @@ pub(in crate::planner) async fn assign(
     let candidates = planner.candidates(planner.first_day()).await?;
     let items = current_items(planner).await?;
     let mut places = open_places(planner, answer, &candidates).await?;
+    if let Some(asked) = &answer.asked {
+        places.retain(|place| asked.admits(place));
+    }
     let usual = places.clone();
     let openings: Vec<Opening<'_>> = usual.iter().map(|place| opening(planner, place)).collect();
     let written: Vec<&str> = planner.history.iter().filter_map(written_text).collect();
 
-    let (rewrites, offered): (Vec<Post>, Vec<Post>) =
+    let (rewrites, mut offered): (Vec<Post>, Vec<Post>) =
         answer.plan.posts.iter().cloned().partition(|post| rewrites_own_words(post, &openings));
     let mut outcomes = pasted(&offered, &openings, &written);
-    add_extra_places(planner, &offered, &items, &mut outcomes, &mut places).await?;
+    if answer.asked.as_ref().is_none_or(|asked| asked.round == Round::Whole) {
+        add_extra_places(planner, &offered, &items, &mut outcomes, &mut places).await?;
+    } else {
+        // a post that is yet to arrive may name the slot that another would move to, and a correction is for one slot
+        let is_placed = |(_, outcome): &(Post, Outcome)| matches!(outcome, Outcome::Placed(_));
+        (offered, outcomes) = offered.into_iter().zip(outcomes).filter(is_placed).unzip();
+    }
     report(&planner.call.engine, &offered, &outcomes, &places, result);
     result.notes.extend(rewrites.iter().map(|post| notes::rewrite(&planner.call.engine, post)));
 
@@ -138,6 +148,9 @@ async fn open_places(planner: &Planner, answer: &Answer, candidates: &[Candidate
     if planner.piece.is_some() {
         return planner.all_piece_places().await;
     }
+    if let Some(asked) = &answer.asked {
+        return planner.places(&asked.days, candidates, Entry::is_untouched).await;
+    }
     let days = planner.around..plus(planner.around, REACH_DAYS * DAY_S);
     let mut places = planner.places(&days, candidates, Entry::is_untouched).await?;
     if let Some(eve) = answer.eve().filter(|eve| *eve == planner.first_day()) {
@@ -177,6 +190,7 @@ fn written_text(entry: &Entry) -> Option<&str> {
 /// Whether it belongs to the answer's week or piece, and no writer has filled it.
 fn awaits_post(answer: &Answer, place: &Place) -> bool {
     let belongs = match answer.piece() {
+        _ if answer.asked.is_some() => true,
         Some(_) => place.entry.is_some(),
         None => answer.first_day.is_some_and(|first| place.slot.day() < first.saturating_add(7.days())),
     };

@@ -93,10 +93,6 @@ impl CheckedPlan {
     pub fn quotes_no_source(&self) -> bool {
         !self.placed.is_empty() && self.placed.iter().all(|one| one.checked.topic.source.text.is_empty())
     }
-
-    pub fn post_in(&self, place: &Place) -> Option<&Placed> {
-        self.placed.iter().find(|one| one.place.slot.at == place.slot.at)
-    }
 }
 
 /// Makes the owner's words the post's source, and keeps the owner's photos in place of the writer's picture.

@@ -1,11 +1,12 @@
 //! Step 4: makes each checked post a draft, with its picture and each account's version.
 
+use assistant::week::looks::Picture;
 use contract::ApiError;
 use contract::week_brief::WeekImported;
 use domain::job::{DAY_S, plus};
 use futures::future::join_all;
 
-use super::{CheckedPlan, Placed};
+use super::{Answer, CheckedPlan, Placed};
 use crate::planner::compose::Composed;
 use crate::planner::slots::Place;
 use crate::planner::stored::{self, Entry};
@@ -17,12 +18,12 @@ pub(in crate::planner) struct DesignedPlan {
     pub drafts: Vec<Composed>,
 }
 
-/// `writer` is the model's name. The caller holds `Run::choosing` until the drafts are stored.
+/// The caller holds `Run::choosing` until the drafts are stored.
 #[boxed::boxed]
 pub(in crate::planner) async fn design(
     planner: &Planner,
     mut plan: CheckedPlan,
-    writer: &str,
+    answer: &mut Answer,
     result: &mut WeekImported,
 ) -> Result<DesignedPlan, ApiError> {
     let engine = &*planner.call.engine;
@@ -38,10 +39,28 @@ pub(in crate::planner) async fn design(
     // drawing takes most of the time, and the host limits how many pictures are drawn at once
     let mut composing = Vec::new();
     for (post, picture) in plan.placed.iter().zip(&pictures) {
-        composing.push(planner.compose(&plan.week, post, picture, writer));
+        composing.push(compose_once(planner, &plan, post, picture, answer));
     }
-    let drafts = join_all(composing).await.into_iter().collect::<Result<_, _>>()?;
+    let drafts: Vec<Composed> = join_all(composing).await.into_iter().collect::<Result<_, _>>()?;
+    if let Some(asked) = &mut answer.asked {
+        for ((post, picture), draft) in plan.placed.iter().zip(pictures).zip(&drafts) {
+            asked.remember(post, picture, &plan.remarks, draft);
+        }
+    }
     Ok(DesignedPlan { plan, drafts })
+}
+
+async fn compose_once(
+    planner: &Planner,
+    plan: &CheckedPlan,
+    post: &Placed,
+    picture: &Picture,
+    answer: &Answer,
+) -> Result<Composed, ApiError> {
+    match answer.asked.as_ref().and_then(|asked| asked.draft_of(post, picture, &plan.remarks)) {
+        Some(earlier) => Ok(earlier.clone()),
+        None => planner.compose(&plan.week, post, picture, &answer.writer).await,
+    }
 }
 
 /// Unlinks a post from its idea if an earlier post or another draft has that idea.

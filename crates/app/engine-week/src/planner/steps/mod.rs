@@ -6,16 +6,18 @@
 //! 4. [`design()`] makes each post a draft with its picture.
 //! 5. [`store()`] saves the drafts. No earlier step changes a post in the workspace.
 //!
-//! A connected model's plan joins at the third step, because its persona and slots are known.
+//! The connected writer's answer takes the same steps, once more for each post that arrives. [`Asked`] ties those rounds together.
 
+mod asked;
 mod assign;
 mod check;
 mod design;
 mod parse;
 mod store;
 
+pub(super) use self::asked::{Asked, Round, Trust};
 pub(super) use self::assign::{Assigned, assign};
 pub(super) use self::check::{CheckedPlan, Placed, check};
 pub(super) use self::design::design;
-pub(super) use self::parse::{for_other_persona, parse};
+pub(super) use self::parse::{Answer, for_other_persona, parse};
 pub(super) use self::store::store;

@@ -14,7 +14,9 @@ use engine_core::engine::Engine;
 use jiff::civil::Date;
 use jiff::{Timestamp, ToSpan as _};
 
+use super::Asked;
 use crate::planner::slots;
+use crate::planner::stored::Entry;
 
 /// For a writer that doesn't say what it is called.
 const UNKNOWN_WRITER: &str = "chat";
@@ -27,6 +29,8 @@ pub(in crate::planner) struct Answer {
     pub first_day: Option<Date>,
     /// Only if it was copied from one of this persona's briefs.
     code: Option<PlanCode>,
+    /// Only if it comes from the connected writer.
+    pub asked: Option<Asked>,
 }
 
 /// `model` is the user's name for the writer, and may be empty.
@@ -56,10 +60,30 @@ pub(in crate::planner) async fn parse(
         first_day: day_of_code.or_else(|| plan.posts.iter().filter_map(|post| post.day).min()),
         code: code.filter(|code| code.is_copied_from(&own)),
         plan,
+        asked: None,
     })
 }
 
 impl Answer {
+    /// The connected writer's answer to the brief with this `code`, before any of it has arrived.
+    pub fn awaited(code: &str, writer: &str, asked: Asked) -> Self {
+        let code = PlanCode::parse(code);
+        Self {
+            plan: Plan::default(),
+            writer: shortened(writer, Draft::MODEL_MAX),
+            first_day: code.first_day,
+            code: Some(code),
+            asked: Some(asked),
+        }
+    }
+
+    /// Drops the posts whose drafts somebody has touched since an earlier round stored them.
+    pub fn leave_touched(&mut self, history: &[Entry]) {
+        if let Some(asked) = &mut self.asked {
+            asked.leave_touched(history, &mut self.plan.posts);
+        }
+    }
+
     pub fn code(&self) -> Option<&str> {
         self.code.as_ref().map(|code| code.text.as_str())
     }
@@ -80,6 +104,9 @@ impl Answer {
 
     /// Where the search for slots starts: on its eve, or now if its week is over or too far ahead.
     pub fn start(&self, engine: &Engine) -> Result<Timestamp, ApiError> {
+        if let Some(asked) = &self.asked {
+            return Ok(asked.days.start);
+        }
         Ok(slots::week(engine, self.eve()).or_else(|_| slots::week(engine, None))?.start)
     }
 }

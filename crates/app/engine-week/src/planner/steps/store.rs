@@ -53,7 +53,7 @@ pub(in crate::planner) async fn store(
 }
 
 /// Whether the entry is this draft already, or the Reel that was made from it.
-fn is_stored(entry: &Entry, draft: &Draft, proposal: &Proposal) -> bool {
+pub(super) fn is_stored(entry: &Entry, draft: &Draft, proposal: &Proposal) -> bool {
     let files = draft.images();
     let is_its_reel = entry.reel.as_ref().is_some_and(|reel| {
         let was_proposed = entry.planned.proposals.iter().any(|earlier| earlier.hash == proposal.hash);
