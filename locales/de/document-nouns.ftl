@@ -8,6 +8,7 @@ model-policy = KI-Richtlinie
 fact = Fakt
 owner-note = Notiz
 instruction = Anweisung
+post-languages = Sprachen der Beiträge
 report-preset = Berichtsvorlage
 saved-search = Gespeicherte Suche
 competitor = Wettbewerber

@@ -18,3 +18,8 @@ news-waits = Der Beitrag wartet auf Ihre Antwort: { $question }
 news-quotes-instruction = Er wiederholt Ihre Anweisung „{ $words }“, die nicht für Kunden gedacht ist.
 news-outdated = Hier steht noch „{ $words }“, obwohl Sie die Neuigkeit korrigiert oder entfernt haben.
 news-not-permitted = Die Notizen bleiben ungelesen, weil Ihre Rolle die Fakten dieser Persona nicht ändern darf.
+fewest-posts =
+    { $count ->
+        [one] Ihre Warteschlangen brauchen mindestens { $count } Beitrag pro Woche. Für weniger ändern Sie sie unter „Warteschlangen“.
+       *[other] Ihre Warteschlangen brauchen mindestens { $count } Beiträge pro Woche. Für weniger ändern Sie sie unter „Warteschlangen“.
+    }

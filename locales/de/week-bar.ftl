@@ -78,3 +78,20 @@ starting-points =
         [one] { $count } Entwurf erst behalten oder bearbeiten
        *[other] { $count } Entwürfe erst behalten oder bearbeiten
     }
+posts-a-week =
+    { $count ->
+        [one] { $count } Beitrag pro Woche
+       *[other] { $count } Beiträge pro Woche
+    }
+two-languages = { $first } und { $second }
+change-setting = { $setting }: ändern
+other-language = Andere Sprache
+second-language = Zweite Sprache hinzufügen
+setting-saved = Eingestellt: { $setting }.
+setting-removed-drafts =
+    { $count ->
+        [one] Eingestellt: { $setting }. { $count } Entwurf wurde entfernt.
+       *[other] Eingestellt: { $setting }. { $count } Entwürfe wurden entfernt.
+    }
+instruction-sets = Eingestellt: { $settings }
+no-instructions = Schreiben Sie eine Anweisung wie „nie Emojis verwenden“ in das Feld unter Ihrer Woche. Sie erscheint dann hier.

@@ -10,6 +10,7 @@ model-policy = AI policy
 fact = Fact
 owner-note = Note
 instruction = Instruction
+post-languages = Languages of posts
 report-preset = Report preset
 saved-search = Saved search
 competitor = Competitor

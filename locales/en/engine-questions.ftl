@@ -25,3 +25,9 @@ news-quotes-instruction = It repeats your instruction “{ $words }”, which is
 # $words (String)
 news-outdated = It still says “{ $words }”, although you have corrected or removed its news.
 news-not-permitted = The notes stay unread, because your role can’t change this persona’s facts.
+# $count (Number)
+fewest-posts =
+    { $count ->
+        [one] Your queues need at least { $count } post a week. To post less, change them under Queues.
+       *[other] Your queues need at least { $count } posts a week. To post less, change them under Queues.
+    }

@@ -100,3 +100,26 @@ starting-points =
         [one] { $count } draft waits for you to keep or edit it
        *[other] { $count } drafts wait for you to keep or edit them
     }
+# $count (Number)
+posts-a-week =
+    { $count ->
+        [one] { $count } post a week
+       *[other] { $count } posts a week
+    }
+# $first (String), $second (String)
+two-languages = { $first } and { $second }
+# $setting (String)
+change-setting = { $setting }: change
+other-language = Another language
+second-language = Add a second language
+# $setting (String)
+setting-saved = Set to { $setting }.
+# $setting (String), $count (Number)
+setting-removed-drafts =
+    { $count ->
+        [one] Set to { $setting }, and removed { $count } draft.
+       *[other] Set to { $setting }, and removed { $count } drafts.
+    }
+# $settings (String)
+instruction-sets = Set: { $settings }
+no-instructions = Type an instruction such as “never use emoji” under “Tell Sendoff anything”, and it appears here.

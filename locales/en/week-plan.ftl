@@ -92,7 +92,7 @@ no-topics-text = Add your website, a menu or a price list as facts, or save a fe
 short-context = The model only reworded these drafts. Its context holds { $available } tokens, and planning a week takes { $needed }. In Ollama, raise Context length in Settings.
 few-topics = Some times are still free, because there are no more new topics. Add facts or ideas to fill them.
 add-facts = Add facts
-learned = What Sendoff has learned
+told = What your writer is told
 # $kept (Number), $edited (Number), $discarded (Number)
 decisions = So far: { $kept } kept as written, { $edited } edited, { $discarded } discarded.
 forget = Forget

@@ -238,7 +238,7 @@ fn the_sample_has_a_planned_week_that_goes_to_approval() {
     window.show("#/calendar/plan", "#planned-posts");
     shows(window, ".planned-post:has(img)", 7);
     inspect(window, "week-plan");
-    choose_in_menu(window, "plan-more", "What Sendoff has learned");
+    choose_in_menu(window, "plan-more", "What your writer is told");
     window.find("//dialog//li[contains(., 'moji')]");
     by_id(window, "forget-lessons").click();
     shows(window, "#forget-lessons", 0);

@@ -324,6 +324,7 @@ impl Gym {
         let other = planned.as_array().unwrap().iter().find(|draft| draft["post"] != pictured["post"]).unwrap();
         self.run(owner, "discard_planned_drafts", json!({ "posts": [other["post"]] }));
         self.run(owner, "explain_discard", json!({ "post": other["post"], "reason": "untrue" }));
+        self.run(owner, "set_plan_settings", json!({ "persona": gym, "languages": ["en", "es"] }));
     }
 
     /// One rule makes an idea of a feed's item, and one a draft.

@@ -109,6 +109,8 @@ pub(super) fn all() -> Vec<(&'static str, Value)> {
         ("list_plan_lessons", json!({ "persona": NOBODY })),
         ("forget_plan_lessons", json!({ "persona": NOBODY, "lesson": "emoji" })),
         ("list_plan_feedback", json!({ "persona": NOBODY })),
+        ("get_plan_settings", json!({ "persona": NOBODY })),
+        ("set_plan_settings", json!({ "persona": NOBODY, "posts_per_week": 4, "languages": ["en", "es"] })),
         ("explain_discard", json!({ "post": NOBODY, "reason": "untrue" })),
         ("get_suggested_name", json!({ "persona": NOBODY })),
         ("get_replaced_name", json!({ "persona": NOBODY })),

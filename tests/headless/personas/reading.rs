@@ -113,6 +113,7 @@ fn no_reading_command_shows_another_personas_part_of_the_sample() {
             "get_last_look",
             "get_second_reading",
             "list_plan_feedback",
+            "get_plan_settings",
             "list_questions",
             "list_news",
             "list_notes",

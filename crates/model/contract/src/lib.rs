@@ -76,6 +76,7 @@ pub mod photo_groups;
 pub mod photos;
 pub mod pictures;
 pub mod plan_feedback;
+pub mod plan_settings;
 pub mod plan_warnings;
 pub mod plans;
 pub mod playback;

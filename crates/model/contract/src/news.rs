@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use domain::days::Days;
+use domain::document::instruction::Settings;
 use domain::document::news::Kind;
 pub use domain::document::news::{Question, ReadBy};
 use domain::document::owner_note::OwnerNote;
@@ -192,6 +193,9 @@ pub struct ItemView {
     pub note: Option<DocumentId>,
     /// How many planned posts tell of it.
     pub posts: usize,
+    /// The posts a week and the languages that an instruction has set.
+    #[serde(default, skip_serializing_if = "Settings::is_empty")]
+    pub sets: Settings,
 }
 
 /// The items that wait for an answer, of all personas or of the one that the call is for. Their `posts` aren't counted.
@@ -206,7 +210,7 @@ pub struct ListItemQuestions {}
 #[serde(deny_unknown_fields)]
 pub struct CorrectItem {
     pub item: DocumentId,
-    /// A change to or from `instruction` gives the item another id.
+    /// A change to or from `instruction` gives the item another id. So does a correction that undoes what an instruction `sets`.
     #[serde(default)]
     pub kind: Option<ItemKind>,
     /// Up to 1,000 characters. If they name other days than before, the item's days follow, or it gets a question.

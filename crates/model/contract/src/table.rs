@@ -163,9 +163,9 @@ macro_rules! commands {
             assistant::CancelModelJob => (), "cancel_model_job", Writes[];
             assistant::PlanWeek => assistant::WeekPlan, "plan_week", Writes[];
             assistant::AcceptPlannedPost => assistant::PlannedPostAccepted, "accept_planned_post", Writes[Posts, Jobs, Ideas];
-            week_plan::DraftWeek => week_plan::WeekDrafted, "draft_week", Writes[Posts, Documents, Ideas, Media];
+            week_plan::DraftWeek => week_plan::WeekDrafted, "draft_week", Writes[Queues, Posts, Documents, Ideas, Media];
             week_brief::GetWeekBrief => week_brief::WeekBrief, "get_week_brief", Reads[Posts, Documents, Personas, Accounts, Queues, Ideas, Media];
-            week_brief::ImportWeekPlan => week_brief::WeekImported, "import_week_plan", Writes[Posts, Documents, Ideas, Media];
+            week_brief::ImportWeekPlan => week_brief::WeekImported, "import_week_plan", Writes[Queues, Posts, Documents, Ideas, Media];
             week_brief::DraftPiece => week_brief::PieceDrafted, "draft_piece", Writes[Posts, Documents, Media];
             week_plan::CancelDraftWeek => (), "cancel_draft_week", Writes[];
             week_plan::ListPlannedDrafts => week_plan::PlannedDrafts, "list_planned_drafts", Reads[Posts, Documents, Personas, Accounts];
@@ -190,6 +190,8 @@ macro_rules! commands {
             week_plan::ListPlanLessons => week_plan::PlanLessons, "list_plan_lessons", Reads[Posts, Documents];
             week_plan::ForgetPlanLessons => program::Saved, "forget_plan_lessons", Writes[Documents];
             plan_feedback::ListPlanFeedback => Vec<plan_feedback::FeedbackView>, "list_plan_feedback", Reads[Posts, Documents, Metrics];
+            plan_settings::GetPlanSettings => plan_settings::PlanSettings, "get_plan_settings", Reads[Queues, Documents, Personas, Accounts];
+            plan_settings::SetPlanSettings => plan_settings::PlanSettingsChanged, "set_plan_settings", Writes[Queues, Posts, Documents, Ideas];
             plan_feedback::ExplainDiscard => program::Saved, "explain_discard", Writes[Documents];
             looks::GetSuggestedName => Option<String>, "get_suggested_name", Reads[Documents, Personas];
             looks::GetReplacedName => Option<String>, "get_replaced_name", Reads[Documents, Personas];

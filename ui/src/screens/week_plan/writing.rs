@@ -363,13 +363,13 @@ pub fn use_writing(
         menu.push(MenuItem::emitting(texts.questions.title(), ask).icon(Icon::Question));
     }
     if has_lessons {
-        menu.push(MenuItem::emitting(t.learned(), show.reform(|()| Some(Sheet::Lessons))).icon(Icon::Idea));
+        menu.push(MenuItem::emitting(t.told(), show.reform(|()| Some(Sheet::Lessons))).icon(Icon::Idea));
     }
     let onclose = show.reform(|()| None);
     let dialogs = match *sheet {
         Some(Sheet::Questions) => html! { <QuestionsDialog {persona} {onclose} /> },
         Some(Sheet::Lessons) => {
-            html! { <Dialog open=true title={t.learned()} {onclose}><Lessons {persona} {may_edit} /></Dialog> }
+            html! { <Dialog open=true title={t.told()} {onclose}><Lessons {persona} {may_edit} /></Dialog> }
         }
         None => Html::default(),
     };

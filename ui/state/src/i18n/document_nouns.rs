@@ -33,6 +33,7 @@ impl super::DocumentNounsTexts {
             Type::OwnerNote => self.owner_note(),
             Type::PhotoGroup => self.root().photos.group(),
             Type::PlannedDraft | Type::ChosenPicture | Type::ReservedDraft | Type::DraftChecks => self.planned_draft(),
+            Type::PostLanguages => self.post_languages(),
             Type::PlanMemory | Type::PlanFeedback | Type::NameSuggestion | Type::ReelChoices => self.plan_memory(),
             Type::ModelPolicy => self.model_policy(),
             Type::AllowedPlugin => self.root().catalogue.plugin(),

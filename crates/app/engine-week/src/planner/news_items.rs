@@ -9,7 +9,7 @@ use contract::ApiError;
 use contract::news::{ItemKind, ItemView, ReadBy};
 use domain::Reject;
 use domain::document::fact::Fact;
-use domain::document::instruction::Instruction;
+use domain::document::instruction::{Instruction, Settings};
 use domain::document::news::{Kind, News};
 use domain::document::planned_draft::Topic;
 use domain::document::{Body, Document, Typed};
@@ -69,7 +69,7 @@ pub(super) async fn instructions(engine: &Engine, persona: PersonaId) -> Result<
 }
 
 pub(super) fn instruction_view(id: DocumentId, persona: PersonaId, instruction: Instruction) -> ItemView {
-    let Instruction { text, written, days, note, is_corrected, .. } = instruction;
+    let Instruction { text, written, days, note, is_corrected, sets, .. } = instruction;
     ItemView {
         id,
         persona,
@@ -83,6 +83,7 @@ pub(super) fn instruction_view(id: DocumentId, persona: PersonaId, instruction: 
         read_by: if is_corrected { ReadBy::Person } else { ReadBy::Writer },
         note,
         posts: 0,
+        sets,
     }
 }
 
@@ -215,6 +216,7 @@ impl Stored {
             read_by: item.read_by,
             note: item.note,
             posts,
+            sets: Settings::default(),
         }
     }
 }

@@ -179,6 +179,8 @@ const FOLLOWING: &[&str] = &[
     videos::EncodeVideo::NAME,
     videos::FinishVideo::NAME,
     plan_feedback::ListPlanFeedback::NAME,
+    plan_settings::GetPlanSettings::NAME,
+    plan_settings::SetPlanSettings::NAME,
     post_changes::CarryOutChanges::NAME,
     post_changes::GetChangeRequest::NAME,
     post_changes::ListPostChanges::NAME,

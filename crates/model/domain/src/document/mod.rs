@@ -127,6 +127,7 @@ types! {
     reel_choices::ReelChoices, "reel_choices", Named;
     owner_note::OwnerNote, "owner_note", Named;
     instruction::Instruction, "instruction", Named;
+    post_languages::PostLanguages, "post_languages", Named;
     post_wish::PostWish, "post_wish", Named;
 }
 

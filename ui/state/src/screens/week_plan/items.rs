@@ -164,6 +164,7 @@ mod tests {
             read_by: ReadBy::Writer,
             note: None,
             posts: 0,
+            sets: Default::default(),
         }
     }
 
