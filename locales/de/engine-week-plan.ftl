@@ -87,6 +87,7 @@ answer-post-left = „{ $title }“ wurde nicht hinzugefügt.
 answer-rewrite = „{ $title }“ wurde nicht hinzugefügt, weil der Text zu stark vom Original abweicht. Der ursprüngliche Entwurf bleibt.
 answer-superseded = „{ $title }“ wurde nicht hinzugefügt, weil eine spätere Antwort einen anderen Beitrag für diesen Platz hat.
 answer-marks = „{ $title }“ wird zurückgehalten, weil der Text Markierungen enthält, die Sendoff nicht kennt: { $marks }
+answer-not-asked = Die Antwort schreibt einen Beitrag um, für den keine Änderung aussteht. Dieser Beitrag bleibt, wie er ist.
 answer-unread = Ein Teil der Antwort ist abgeschnitten oder nicht lesbar. Prüfen Sie, ob ein Beitrag fehlt.
 client-stops = Der Kunde wünscht Änderungen an diesem Entwurf.
 unscheduled = Freigegeben, aber nicht eingeplant

@@ -120,6 +120,7 @@ answer-rewrite = “{ $title }” wasn’t added, because it changes too much of
 answer-superseded = “{ $title }” wasn’t added, because a later answer has another post for its time.
 # $title (String), $marks (String)
 answer-marks = “{ $title }” is held back, because it has marks that Sendoff doesn’t know: { $marks }
+answer-not-asked = The answer rewrites a post that no change is waiting for. That post stays as it is.
 answer-unread = Part of the answer is cut off or couldn’t be read. Check that no post is missing.
 client-stops = The client wants changes to this draft.
 unscheduled = Approved, but not scheduled

@@ -58,6 +58,7 @@ const TOPICS: &[(&str, &[&str])] = &[
             "week_schedule",
             "plan_warnings",
             "plan_feedback",
+            "post_changes",
             "plan_settings",
             "news",
             "questions",

@@ -49,6 +49,8 @@ pub enum Finding {
     Read,
     /// So had its pictures.
     Seen,
+    /// A person asked for this version, so no later plan replaces it.
+    Wished,
     /// A person said that these words are true. `against` is what the facts said instead, if they contradicted them.
     Confirmed { words: String, against: Option<String> },
 }
@@ -92,7 +94,7 @@ impl Finding {
             Self::Outdated { words } => vec![words],
             Self::Meaning { words, reason, fix } => [words, reason].into_iter().chain(fix).collect(),
             Self::Picture { reason, .. } => vec![reason],
-            Self::Read | Self::Seen => Vec::new(),
+            Self::Read | Self::Seen | Self::Wished => Vec::new(),
             Self::Confirmed { words, against } => std::iter::once(words).chain(against).collect(),
         }
     }
