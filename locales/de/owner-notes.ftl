@@ -1,5 +1,5 @@
 title = Sagen Sie Sendoff alles
-placeholder = Neuigkeiten, eine Bewertung, „nur 3 Beiträge pro Woche“
+placeholder = Neuigkeiten, eine Bewertung, „nur 3 Beiträge pro Woche“, „Donnerstag lustiger“
 hint = Wörtlich veröffentlicht wird es nur, wenn Sie das wählen.
 send = Nachricht speichern
 added = Nachricht gespeichert.
@@ -59,4 +59,3 @@ questions =
         [one] { $count } Frage zu Ihren Neuigkeiten
        *[other] { $count } Fragen zu Ihren Neuigkeiten
     }
-have-it-read = Von der KI lesen lassen

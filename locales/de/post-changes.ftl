@@ -1,4 +1,5 @@
 ask = Ändern lassen
+ask-short = Ändern
 shorter = Kürzer
 funnier = Lustiger
 another-idea = Andere Idee
@@ -24,7 +25,7 @@ copy-for-chat = Für einen Chat kopieren
 offered = Eine neue Fassung ist fertig
 compare = Vergleichen
 old = Jetzt
-new = Neue Fassung
+new-version = Neue Fassung
 stays-scheduled = Die alte Fassung bleibt eingeplant, bis Sie die neue übernehmen.
 replaces-edit = Der Beitrag wurde nach Ihrem Wunsch bearbeitet. Die neue Fassung ersetzt diese Bearbeitung.
 becomes-draft = Die neue Fassung hat eine Prüfung nicht bestanden. Wenn Sie sie übernehmen, wartet sie als Entwurf.
@@ -61,3 +62,5 @@ several-not-ready =
         [one] { $count } Beitrag wartet auf eine Änderung
        *[other] { $count } Beiträge warten auf eine Änderung
     }
+copy-failed = Kopieren ist fehlgeschlagen. Öffnen Sie die Anfrage zum Lesen, und kopieren Sie den Text dort.
+undo-all = Alles rückgängig

@@ -15,8 +15,6 @@ discard-all = Alle verwerfen
 keep = Behalten
 kept = Behalten
 edit = Bearbeiten
-rewrite = Neu schreiben
-another = Anderes Thema
 discard = Verwerfen
 next = Nächster Entwurf
 previous = Vorheriger Entwurf
@@ -30,7 +28,6 @@ discarded-all =
         [one] { $count } Entwurf verworfen.
        *[other] { $count } Entwürfe verworfen.
     }
-replaced = Entwurf ersetzt.
 needs-writing = Das ist bisher nur ein Thema. Bearbeiten Sie es vor dem Einplanen.
 needs-review = Behalten oder bearbeiten Sie ihn, damit er mit eingeplant wird.
 passed = Die Zeit ist vorbei. Wählen Sie beim Bearbeiten eine andere.

@@ -1,7 +1,7 @@
 ### The box for the owner's notes, and the items that a writer reads in them.
 
 title = Tell Sendoff anything
-placeholder = News, a review, “only 3 posts a week”
+placeholder = News, a review, “only 3 posts a week”, “make Thursday funnier”
 hint = It isn’t published as typed, unless you choose that.
 send = Save message
 added = Message saved.
@@ -67,4 +67,3 @@ questions =
         [one] { $count } question about your news
        *[other] { $count } questions about your news
     }
-have-it-read = Have the AI read it

@@ -1,6 +1,8 @@
 ### Asking for a change to a planned post, and what became of it.
 
 ask = Ask for a change
+# For a narrow tile. It must be a part of the text above.
+ask-short = Change
 shorter = Shorter
 funnier = Funnier
 another-idea = Another idea
@@ -29,7 +31,7 @@ copy-for-chat = Copy for a chat
 offered = A new version is ready
 compare = Compare
 old = Now
-new = New version
+new-version = New version
 stays-scheduled = The old version stays scheduled until you accept.
 replaces-edit = This post was edited after you asked. Accepting replaces that edit.
 becomes-draft = The new version failed a check. If you accept it, it waits as a draft.
@@ -72,3 +74,5 @@ several-not-ready =
         [one] { $count } post waits for a change
        *[other] { $count } posts wait for a change
     }
+copy-failed = Couldn’t copy it. Choose “Read it first”, and copy the text there.
+undo-all = Undo all

@@ -18,8 +18,6 @@ discard-all = Discard all
 keep = Keep
 kept = Kept
 edit = Edit
-rewrite = Rewrite
-another = Another topic
 discard = Discard
 next = Next draft
 previous = Previous draft
@@ -35,7 +33,6 @@ discarded-all =
         [one] Discarded { $count } draft.
        *[other] Discarded { $count } drafts.
     }
-replaced = Draft replaced.
 needs-writing = This is only a topic so far. Edit it before you schedule it.
 needs-review = Keep or edit it to schedule it with the others.
 passed = Its time has passed. Edit it to choose another.

@@ -15,8 +15,6 @@ discard-all = Descartar todo
 keep = Conservar
 kept = Conservado
 edit = Editar
-rewrite = Reescribir
-another = Otro tema
 discard = Descartar
 next = Borrador siguiente
 previous = Borrador anterior
@@ -30,7 +28,6 @@ discarded-all =
         [one] Se descartó { $count } borrador.
        *[other] Se descartaron { $count } borradores.
     }
-replaced = Borrador reemplazado.
 needs-writing = Por ahora es solo un tema. Edítalo antes de programarlo.
 needs-review = Consérvalo o edítalo para programarlo con los demás.
 passed = Su hora ya pasó. Edítalo para elegir otra.

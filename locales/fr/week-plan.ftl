@@ -15,8 +15,6 @@ discard-all = Tout écarter
 keep = Garder
 kept = Gardé
 edit = Modifier
-rewrite = Réécrire
-another = Autre sujet
 discard = Écarter
 next = Brouillon suivant
 previous = Brouillon précédent
@@ -30,7 +28,6 @@ discarded-all =
         [one] { $count } brouillon écarté.
        *[other] { $count } brouillons écartés.
     }
-replaced = Brouillon remplacé.
 needs-writing = Ce n’est encore qu’un sujet. Modifiez-le avant de le programmer.
 needs-review = Gardez-le ou modifiez-le pour le programmer avec les autres.
 passed = Son horaire est passé. Modifiez-le pour en choisir un autre.

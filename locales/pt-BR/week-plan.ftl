@@ -15,8 +15,6 @@ discard-all = Descartar tudo
 keep = Manter
 kept = Mantido
 edit = Editar
-rewrite = Reescrever
-another = Outro assunto
 discard = Descartar
 next = Próximo rascunho
 previous = Rascunho anterior
@@ -30,7 +28,6 @@ discarded-all =
         [one] { $count } rascunho descartado.
        *[other] { $count } rascunhos descartados.
     }
-replaced = Rascunho substituído.
 needs-writing = Por enquanto é só um assunto. Edite antes de agendar.
 needs-review = Mantenha ou edite para agendá-lo com os outros.
 passed = O horário já passou. Edite para escolher outro.

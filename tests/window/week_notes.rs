@@ -31,7 +31,7 @@ fn a_note_below_the_week_is_no_post_until_it_is_chosen_and_its_chip_is_corrected
     window.type_keys("We have a new oven. Don't say what it cost.");
     window.press(&[key::ENTER]);
     window.see("Your message · not read yet");
-    shows(window, "#plan-notes #plan-copy-brief", 1);
+    shows(window, "#plan-notes #plan-copy-changes", 1);
     assert_eq!(drafts(window), planned);
     inspect(window, "week-note");
     by_id(window, "plan-notes-fold").click();
@@ -45,7 +45,7 @@ fn a_note_below_the_week_is_no_post_until_it_is_chosen_and_its_chip_is_corrected
     inspect(window, "week-note-form");
     by_id(window, "post-note").click();
     shows(window, ".planned-post", planned.len() + 1);
-    shows(window, "#plan-copy-brief", 0);
+    shows(window, "#plan-copy-changes", 0);
     shows(window, ".note-chip.message", 0);
     let before = first_item(window);
     assert_eq!(before["text"], "We have a new oven.");

@@ -249,6 +249,14 @@ impl Toaster {
         self.toasts.dispatch(Action::Clear);
     }
 
+    /// Takes back changes that were one action, in this order, also if other actions have followed.
+    pub fn undo_in_steps(&self, undo: &[u64]) {
+        if let Some(first) = undo.first() {
+            changes::group(undo);
+            self.undo(*first);
+        }
+    }
+
     /// Takes back what `undo` names.
     pub fn undo(&self, undo: u64) {
         ui_state::undo::engine_undid();

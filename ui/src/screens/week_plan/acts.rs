@@ -1,39 +1,25 @@
 //! What a tile's menu and keys do to its post.
 
-use std::collections::BTreeSet;
-
-use contract::models::ModelFault;
-use contract::week_plan::{
-    Another, DiscardPlannedDrafts, KeepPlannedDraft, PlannedDraftReplaced, PlannedDraftView, ReplacePlannedDraft,
-};
+use contract::week_plan::{DiscardPlannedDrafts, KeepPlannedDraft, PlannedDraftView};
 use domain::document::client_decisions::ClientState;
 use domain::id::PostId;
 use ui_state::screens::week_plan::calendar::title;
-use ui_state::screens::week_plan::{ANOTHER, DISCARD, DOWN, KEEP, LEFT, NEXT, OPEN, PREVIOUS, REWRITE, RIGHT, UP};
-use yew::platform::spawn_local;
+use ui_state::screens::week_plan::{ASK, DISCARD, DOWN, KEEP, LEFT, NEXT, OPEN, PREVIOUS, RIGHT, UP};
 use yew::prelude::*;
 
 use super::calendar::use_planned_drafts;
 use super::card::Act;
 use super::selection::{Selection, columns};
-use crate::backend::call;
+use super::tile::ask;
 use crate::components::use_steady;
-use crate::frame::context::{Bound, Undoable, use_frame};
+use crate::frame::context::{Bound, use_frame};
 use crate::screens::calendar::Panel;
 use crate::screens::client_review::use_client_marks;
 use crate::screens::compose::write_in;
 use crate::state::keys::{Cmd, Shortcut};
 
-impl Undoable for PlannedDraftReplaced {
-    fn undo(&self) -> Option<u64> {
-        self.undo
-    }
-}
-
 pub struct Acts {
     pub run: Callback<(PostId, Act)>,
-    /// The drafts that are getting another wording or topic.
-    pub replacing: BTreeSet<PostId>,
 }
 
 #[hook]
@@ -42,38 +28,14 @@ pub fn use_acts(panel: &Panel, select: Callback<PostId>, ondiscard: Callback<Pla
     let t = texts.week_plan;
     let planned = use_planned_drafts().data.unwrap_or_default();
     let clients = use_client_marks();
-    let replacing = use_mut_ref(BTreeSet::<PostId>::new);
-    let redraw = use_force_update();
-    let replace = {
-        let replacing = replacing.clone();
-        let toaster = toaster.clone();
-        move |post: PostId, with: Another| {
-            if !replacing.borrow_mut().insert(post) {
-                return;
-            }
-            redraw.force_update();
-            let toaster = toaster.clone();
-            let replacing = replacing.clone();
-            let redraw = redraw.clone();
-            spawn_local(async move {
-                match call(ReplacePlannedDraft { post, with }).await {
-                    Ok(replaced) => toaster.done(t.replaced(), &replaced),
-                    Err(error) if error.model == Some(ModelFault::Cancelled) => {}
-                    Err(error) => toaster.fail(&error),
-                }
-                replacing.borrow_mut().remove(&post);
-                redraw.force_update();
-            });
-        }
-    };
     let opened = panel.opened.and_then(|opened| opened.post);
     let open = panel.open.clone();
     let close = panel.close.clone();
     let run = use_steady(Callback::from(move |(post, act): (PostId, Act)| {
         select.emit(post);
-        // a scheduled post can only be opened
+        // a scheduled post can only be opened, or asked about
         let draft = planned.drafts.iter().find(|draft| draft.post == post);
-        if draft.is_some() && opened == Some(post) && matches!(act, Act::Replace(_) | Act::Discard) {
+        if draft.is_some() && opened == Some(post) && act == Act::Discard {
             close.emit(());
         }
         match (act, draft) {
@@ -89,12 +51,11 @@ pub fn use_acts(panel: &Panel, select: Callback<PostId>, ondiscard: Callback<Pla
                 toaster.run(DiscardPlannedDrafts { posts: vec![post] }, t.discarded(title(draft)));
                 ondiscard.emit(draft.clone());
             }
-            (Act::Replace(with), Some(_)) => replace(post, with),
+            (Act::Ask, _) => ask::open(post),
             (Act::Select, _) | (_, None) => {}
         }
     }));
-    let replacing = replacing.borrow().clone();
-    Acts { run, replacing }
+    Acts { run }
 }
 
 pub fn bind(shortcut: &'static Shortcut, run: Callback<()>) -> Bound {
@@ -103,7 +64,7 @@ pub fn bind(shortcut: &'static Shortcut, run: Callback<()>) -> Bound {
 
 impl Acts {
     /// The keys that move in the grid and act on the selected post.
-    pub fn keys(&self, selection: &Selection, may_edit: bool, has_model: bool) -> Vec<Bound> {
+    pub fn keys(&self, selection: &Selection, may_edit: bool, has_drafts: bool) -> Vec<Bound> {
         let step = |by: fn() -> isize| {
             let selection = selection.clone();
             Callback::from(move |()| selection.step(by()))
@@ -126,11 +87,10 @@ impl Acts {
             bind(&UP, step(|| -columns())),
             bind(&OPEN, on(Act::Edit)),
         ];
-        if may_edit {
+        keys.extend(may_edit.then(|| bind(&ASK, on(Act::Ask))));
+        if may_edit && has_drafts {
             keys.push(bind(&KEEP, on(Act::Keep)));
             keys.push(bind(&DISCARD, on(Act::Discard)));
-            keys.push(bind(&ANOTHER, on(Act::Replace(Another::Topic))));
-            keys.extend(has_model.then(|| bind(&REWRITE, on(Act::Replace(Another::Wording)))));
         }
         keys
     }

@@ -2,7 +2,7 @@
 
 use contract::plan_warnings::{DraftWarnings, PlanWarning};
 use contract::posts::{CheckPolicies, GetPost};
-use contract::week_plan::{Another, PlannedDraftView};
+use contract::week_plan::PlannedDraftView;
 use domain::document::client_decisions::ClientState;
 use domain::id::PostId;
 use domain::post::PostStatus;
@@ -12,7 +12,10 @@ use ui_state::screens::week_plan::caption::{Place, texts_of};
 use web_sys::File;
 use yew::prelude::*;
 
+use super::changes::{Request, use_changes};
+use super::tile::ask::Ask;
 use super::tile::caption::Caption;
+use super::tile::change_lines::ChangeLines;
 use super::tile::checked::{Checked, versions};
 use super::tile::picture::{Pictures, use_pictures};
 use super::tile::reel;
@@ -35,7 +38,8 @@ pub enum Act {
     Keep,
     /// Opens the side editor.
     Edit,
-    Replace(Another),
+    /// Opens "Ask for a change".
+    Ask,
     Discard,
 }
 
@@ -60,8 +64,9 @@ pub struct Props {
     pub lacks_word_lists: bool,
     pub stage: Stage,
     pub is_current: bool,
-    pub has_model: bool,
     pub may_edit: bool,
+    /// Also if it is scheduled.
+    pub may_ask: bool,
     /// It is scheduled, and its warnings can be settled.
     pub may_confirm: bool,
     /// A rule keeps it from being scheduled, such as a network's limit.
@@ -101,8 +106,6 @@ fn menu(props: &Props, pictures: &Pictures, toaster: Toaster) -> Vec<MenuItem> {
         }),
         Some(open),
         Some(item(t.keep(), Icon::Thumb, Act::Keep).checked(props.draft.kept)),
-        props.has_model.then(|| item(t.rewrite(), Icon::Sparkle, Act::Replace(Another::Wording))),
-        Some(item(t.another(), Icon::Refresh, Act::Replace(Another::Topic))),
         Some(item(t.discard(), Icon::Trash, Act::Discard).danger()),
     ];
     items.into_iter().flatten().collect()
@@ -169,7 +172,10 @@ pub fn Card(props: &Props) -> Html {
     let draft = &props.draft;
     let post = draft.post;
     let is_ready = props.stage == Stage::Ready;
-    let may_edit = props.may_edit && props.stage != Stage::Writing;
+    let changes = use_changes();
+    let is_changing = changes.job(Some(post)).is_some();
+    let is_busy = is_changing || props.stage == Stage::Writing;
+    let may_edit = props.may_edit && !is_busy;
     let stored = use_query(GetPost { post }).data;
     let pictures = use_pictures(draft, stored.as_deref(), may_edit, props.is_current);
     let drop_zone = use_drop_zone(pictures.use_file.clone());
@@ -240,7 +246,7 @@ pub fn Card(props: &Props) -> Html {
         "planned-post",
         props.is_current.then_some("current"),
         draft.kept.then_some("kept"),
-        (!is_ready).then_some("unwritten")
+        (!is_ready || is_changing).then_some("unwritten")
     );
     html! {
         <article
@@ -248,7 +254,7 @@ pub fn Card(props: &Props) -> Html {
             {class}
             tabindex={if props.is_current { "0" } else { "-1" }}
             aria-label={format!("{moment}: {}", title(draft))}
-            aria-busy={(props.stage == Stage::Writing).then_some("true")}
+            aria-busy={is_busy.then_some("true")}
             onfocusin={props.act.reform(move |_: FocusEvent| (post, Act::Select))}
             ondragenter={drop_zone.ondragover.clone()}
             ondragover={drop_zone.ondragover}
@@ -257,7 +263,11 @@ pub fn Card(props: &Props) -> Html {
         >
             <header class="planned-head">
                 <PostTime {post} title={title(draft).to_owned()} {at} {may_edit} />
-                <span class="grow"></span>
+                if props.may_ask {
+                    <Ask {post} disabled={is_busy || !is_ready} onask={changes.ask.reform(move |wish| Request::Post(post, wish))} />
+                } else {
+                    <span class="grow"></span>
+                }
                 <Menu label={texts.post_tile.menu(&moment)} trigger={html! { <Glyph icon={Icon::More} /> }} {items}
                     class={classes!("btn", "quiet", "icon-only", "planned-menu")} end=true />
             </header>
@@ -269,6 +279,7 @@ pub fn Card(props: &Props) -> Html {
                 if draft.text.trim().is_empty() { <p class="planned-topic" dir="auto">{ title(draft) }</p> }
                 <>{ for captions }</>
             </div>
+            <ChangeLines draft={draft.clone()} has_passed={has_passed && checks.is_some() && !props.lacks_word_lists} may_ask={props.may_ask} />
             if is_starting_point && is_ready {
                 <div class="sm planned-start">
                     <p>{ if draft.topic.url.is_empty() { texts.post_tile.from_facts() } else { texts.post_tile.from_website() } }</p>
@@ -285,7 +296,7 @@ pub fn Card(props: &Props) -> Html {
             if !notes.is_empty() {
                 <div class="sm planned-doubts">
                     <ul>{ for notes.into_iter().map(|note| html! { <li class="row"><Glyph icon={Icon::Warning} /><bdi>{ note }</bdi></li> }) }</ul>
-                    if is_missed { { versions(draft, texts) } }
+                    if is_missed { { versions(&draft.versions, texts) } }
                     if let Some(stored) = stored.clone().filter(|_| is_missed && may_edit) { <SettleVersions {stored} /> }
                 </div>
             }

@@ -219,7 +219,7 @@ pub fn Chat(props: &Props) -> Html {
     }
 }
 
-fn paste_step(answer: &Answer, is_next: bool, texts: &'static Texts) -> Html {
+pub fn paste_step(answer: &Answer, is_next: bool, texts: &'static Texts) -> Html {
     let t = texts.unwritten_week;
     let title = texts.week_plan.chat_paste_step();
     let text = answer.text.clone();

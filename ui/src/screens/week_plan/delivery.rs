@@ -131,6 +131,20 @@ fn left_out(scheduling: &Scheduling, clients: &ClientMarks, texts: &'static Text
     to_fix.first().into_iter().chain(to_keep.first()).chain(&reels).copied().enumerate().map(button).collect()
 }
 
+/// Leads to the first draft that waits for a change.
+fn not_ready(changing: &[PlannedDraftView], texts: &'static Texts, clock: &Clock) -> Html {
+    let t = texts.post_changes;
+    let Some(first) = changing.first() else { return Html::default() };
+    let post = first.post;
+    let words = match changing.len() {
+        1 => t.not_ready(texts.time.weekday(clock.local(first.at).date())),
+        count => t.several_not_ready(count),
+    };
+    html! {
+        <Button id="plan-changing" look={Look::Quiet} icon={Icon::Clock} onclick={move |_: MouseEvent| platform::focus_id(&element_id(post))}>{ words }</Button>
+    }
+}
+
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub persona: PersonaId,
@@ -158,7 +172,7 @@ pub fn DeliveryBar(props: &Props) -> Html {
 
     let mut posts: Vec<&PlannedDraftView> = scheduling.ready.iter().chain(&scheduling.scheduled).collect();
     if posts.is_empty() {
-        posts.extend(scheduling.held.iter().map(|(draft, _)| draft));
+        posts.extend(scheduling.held.iter().map(|(draft, _)| draft).chain(&scheduling.changing));
     }
     posts.retain(|post| !scheduling.in_review.contains(&post.post) && !scheduling.unconfirmed.contains(&post.post));
     let accounts: Vec<&Account> = views.iter().map(|view| &view.account).filter(|account| !account.removed).collect();
@@ -238,6 +252,7 @@ pub fn DeliveryBar(props: &Props) -> Html {
                     </To>
                 }
                 <div class="delivery-end">
+                    { not_ready(&scheduling.changing, texts, &clock) }
                     { left_out(scheduling, &clients, texts, &clock) }
                     if props.may_edit && unconfirmed > 0 {
                         <Button id="plan-confirm" look={Look::Go} icon={Icon::Signed} busy={scheduling.is_busy} onclick={onconfirm}>{ texts.week_bar.confirm(unconfirmed) }</Button>

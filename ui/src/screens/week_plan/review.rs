@@ -16,10 +16,11 @@ use super::acts::{bind, use_acts};
 use super::add::use_add;
 use super::calendar::use_planned_drafts;
 use super::card::{Act, Card, Stage, element_id};
+use super::changes::{Changes, use_week_changes};
 use super::chat::use_local_only;
 use super::delivery::DeliveryBar;
 use super::discard::{WhyDiscarded, use_discarded};
-use super::news::LIST_PLACE;
+use super::notes_panel::LIST_PLACE;
 use super::notices::{NoAccount, progress, refused, use_connect};
 use super::reels::ReelNeeds;
 use super::scheduling::use_scheduling;
@@ -131,7 +132,8 @@ pub fn Review(props: &Props) -> Html {
     let data = planned.data.clone().unwrap_or_default();
     let drafts: Vec<PlannedDraftView> = data.drafts.iter().filter(|draft| draft.persona == persona).cloned().collect();
     let run = data.runs.iter().find(|run| run.persona == persona);
-    let scheduling = use_scheduling(persona, &drafts);
+    let changes = use_week_changes(persona, has_model, may_edit && !is_local_only);
+    let scheduling = use_scheduling(persona, &drafts, &changes.unsettled());
     let close_panel = panel.opened.map(|_| panel.close.clone());
     let has_scheduled = scheduling.is_loading || !scheduling.scheduled.is_empty();
     let writing = use_writing(persona, props.is_certain, may_edit, close_panel.clone(), has_scheduled);
@@ -156,7 +158,7 @@ pub fn Review(props: &Props) -> Html {
         }
     });
     let acts = use_acts(&panel, selection.select.clone(), ask_why.reform(Some));
-    let is_writing = use_until_read(writing.is_running || !acts.replacing.is_empty(), planned.fetching);
+    let is_writing = use_until_read(writing.is_running, planned.fetching);
     let days = posts
         .first()
         .zip(posts.last())
@@ -166,14 +168,16 @@ pub fn Review(props: &Props) -> Html {
     let schedule = scheduling.run.reform(move |()| close_panel.iter().for_each(|close| close.emit(())));
     let mut commands = Vec::new();
     if has_grid {
-        commands.extend(acts.keys(&selection, may_edit && !drafts.is_empty(), has_model));
+        commands.extend(acts.keys(&selection, may_edit, !drafts.is_empty()));
     }
-    if has_grid && may_edit && !is_writing && !drafts.is_empty() {
+    if has_grid && may_edit && !is_writing && drafts.len() > scheduling.changing.len() {
         commands.push(bind(&SCHEDULE_ALL, schedule.clone()));
     }
     if panel.opened.is_some() {
         commands.push(bind(&STOP, panel.close.clone()).titled(texts.planner.close_panel()));
     } else if let Some(stop) = writing.stop.clone().filter(|_| is_writing) {
+        commands.push(bind(&STOP, stop));
+    } else if let Some(stop) = changes.stop(selection.current()) {
         commands.push(bind(&STOP, stop));
     }
     commands.extend(may_edit.then(|| bind(&PIECE, add.open_piece.clone())));
@@ -204,16 +208,12 @@ pub fn Review(props: &Props) -> Html {
             return html! { <WhyDiscarded key="why" {post} title={title(draft).to_owned()} {is_current} onfocus={selection.select.clone()} onclose={ask_why.reform(|()| None)} /> };
         }
         let scheduled = !draft_ids.contains(&post);
-        let stage = match () {
-            () if scheduled => Stage::Ready,
-            () if acts.replacing.contains(&post) => Stage::Writing,
-            () => stage(draft, run, &clients),
-        };
+        let stage = if scheduled { Stage::Ready } else { stage(draft, run, &clients) };
         let lacks_word_lists = checks.lacks_word_lists;
         let checks = checks.drafts.iter().chain(&checks.scheduled).find(|checks| checks.post == post).cloned();
         let is_refused = scheduling.held.iter().any(|(_, held)| held.post == post && held.hold == Hold::Rule);
         html! {
-            <Card key={post.to_string()} draft={draft.clone()} {checks} {lacks_word_lists} {stage} {is_current} {has_model} {scheduled}
+            <Card key={post.to_string()} draft={draft.clone()} {checks} {lacks_word_lists} {stage} {is_current} may_ask={may_edit} {scheduled}
                 may_edit={may_edit && !scheduled} may_confirm={may_edit && scheduled} {is_refused} clients={clients.clone()} onsend={client_menu.send.clone()} act={acts.run.clone()} />
         }
     });
@@ -235,7 +235,7 @@ pub fn Review(props: &Props) -> Html {
     let close_look = look.close.reform(|_: MouseEvent| platform::focus_id(CHANGE_LOOK));
     let shows_look = has_grid && look.is_open;
     let is_all_scheduled = has_grid && drafts.is_empty() && !posts.is_empty();
-    html! {
+    let screen = html! {
         <div class={classes!("planner", panel.opened.map(|_| "with-panel"))}>
             <div class="planner-main">
                 <Bar title={t.title()} sub={html! { if let Some(sub) = sub { { sub } } }}>
@@ -285,5 +285,6 @@ pub fn Review(props: &Props) -> Html {
             { add.dialog.clone() }
             { writing.dialogs.clone() }
         </div>
-    }
+    };
+    html! { <ContextProvider<Changes> context={changes}>{ screen }</ContextProvider<Changes>> }
 }

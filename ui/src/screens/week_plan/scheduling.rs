@@ -1,5 +1,6 @@
 //! Scheduling the week: what it would take, what it leaves out, and what is already scheduled.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use contract::ApiError;
@@ -31,6 +32,8 @@ pub struct Scheduling {
     /// The drafts that `run` would schedule.
     pub ready: Vec<PlannedDraftView>,
     pub held: Vec<(PlannedDraftView, HeldDraft)>,
+    /// The drafts that are left out because somebody has asked for a change.
+    pub changing: Vec<PlannedDraftView>,
     /// The planned posts that are scheduled and not yet due.
     pub scheduled: Vec<PlannedDraftView>,
     /// Those of them that wait for approval.
@@ -63,9 +66,9 @@ async fn sign_off(posts: Vec<UnconfirmedPost>, toaster: Toaster) -> Result<(), A
     refusal.map_or(Ok(()), Err)
 }
 
-/// `drafts` are the persona's, by time.
+/// `drafts` are the persona's, by time. The `unsettled` ones are left out.
 #[hook]
-pub fn use_scheduling(persona: PersonaId, drafts: &[PlannedDraftView]) -> Scheduling {
+pub fn use_scheduling(persona: PersonaId, drafts: &[PlannedDraftView], unsettled: &BTreeSet<PostId>) -> Scheduling {
     let (texts, _, toaster) = use_frame();
     let query = use_query(GetWeekSchedule { persona: Some(persona) });
     let action = use_action();
@@ -73,9 +76,11 @@ pub fn use_scheduling(persona: PersonaId, drafts: &[PlannedDraftView]) -> Schedu
     let week: Rc<WeekSchedule> = query.data.clone().unwrap_or_default();
     let is_draft = |post: PostId| drafts.iter().any(|draft| draft.post == post);
 
+    let (changing, settled): (Vec<_>, Vec<_>) =
+        drafts.iter().cloned().partition(|draft| unsettled.contains(&draft.post));
     let mut ready = Vec::new();
     let mut held = Vec::new();
-    for draft in drafts {
+    for draft in &settled {
         match week.held.iter().find(|held| held.post == draft.post) {
             Some(why) => held.push((draft.clone(), why.clone())),
             None if week.ready.contains(&draft.post) || !(draft.needs_review() || draft.is_starting_point()) => {
@@ -115,7 +120,7 @@ pub fn use_scheduling(persona: PersonaId, drafts: &[PlannedDraftView]) -> Schedu
     let run = {
         let action = action.clone();
         let sent = sent.setter();
-        let drafts = drafts.to_vec();
+        let drafts = settled;
         let announced: Vec<PostId> = ready.iter().map(|draft| draft.post).collect();
         Callback::from(move |()| {
             if action.is_busy() {
@@ -141,6 +146,7 @@ pub fn use_scheduling(persona: PersonaId, drafts: &[PlannedDraftView]) -> Schedu
     Scheduling {
         ready,
         held,
+        changing,
         scheduled,
         in_review,
         unconfirmed,

@@ -19,7 +19,7 @@ use super::chat::{COPY, brief_request, use_local_only};
 use super::days::{DAYS, days_of};
 use super::entry::take_request;
 use super::lessons::{Lessons, use_has_lessons};
-use super::news::NotesPanel;
+use super::notes_panel::NotesPanel;
 use super::notices::progress;
 use super::stuck::QuestionsDialog;
 use super::unwritten::{Unwritten, WRITE};
@@ -227,8 +227,7 @@ pub fn use_writing(
     request.piece = piece.and_then(|done| done.piece);
     request.short = *is_short;
     let told = use_query(ListNotes { persona: Some(persona) });
-    let has_unread = told.data.as_ref().is_some_and(|told| told.notes.iter().any(|note| !note.is_read));
-    let brief = use_query_if(((is_shown || has_unread) && may_chat).then(|| request.clone()));
+    let brief = use_query_if((is_shown && may_chat).then(|| request.clone()));
 
     let open = {
         let wish = wish.setter();
@@ -298,8 +297,7 @@ pub fn use_writing(
 
     let below = html! {
         if may_plan {
-            <NotesPanel {persona} {told} request={request.clone()} brief={brief.clone()} answer={answer.clone()} model={model.clone()} {may_chat} {is_running}
-                onwrite={fill.reform(|()| Week::This)} onshort={is_short.setter().to_callback()} />
+            <NotesPanel {persona} {told} answer={answer.clone()} {is_running} />
         }
     };
 

@@ -2,7 +2,7 @@
 
 use contract::plan_warnings::LookedAt;
 use contract::program::OpenLink;
-use contract::week_plan::PlannedDraftView;
+use contract::week_plan::{NetworkVersion, PlannedDraftView};
 use ui_state::screens::week_plan::calendar::title;
 use yew::prelude::*;
 
@@ -58,9 +58,9 @@ fn source(draft: &PlannedDraftView, texts: &'static Texts, toaster: Toaster) -> 
 }
 
 /// The accounts' texts that differ from the caption.
-pub fn versions(draft: &PlannedDraftView, texts: &'static Texts) -> Html {
-    let own: Vec<_> = draft.versions.iter().map(|version| version.network).collect();
-    let versions = draft.versions.iter().map(|version| {
+pub fn versions(versions: &[NetworkVersion], texts: &'static Texts) -> Html {
+    let own: Vec<_> = versions.iter().map(|version| version.network).collect();
+    let versions = versions.iter().map(|version| {
         html! {
             <>
                 <dt class="row"><NetworkIcon network={version.network} />{ version.network.name() }</dt>
@@ -115,7 +115,7 @@ pub fn Checked(props: &Props) -> Html {
                     { source(draft, texts, toaster) }
                     { props.confirmed.clone() }
                     if let Some(writer) = &draft.model { <p class="muted">{ t.written_by(writer) }</p> }
-                    { versions(draft, texts) }
+                    { versions(&draft.versions, texts) }
                     <p><To route={Route::Facts} class="text-link">{ t.open_facts() }</To></p>
                 </Popover>
             }

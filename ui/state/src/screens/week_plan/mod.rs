@@ -1,5 +1,6 @@
 pub mod calendar;
 pub mod caption;
+pub mod changes;
 pub mod items;
 
 use contract::week_plan::TopicKind;
@@ -22,8 +23,7 @@ pub const UP: Shortcut = Shortcut::new(Route::WeekPlan, "ArrowUp", |t| t.week_pl
 pub const KEEP: Shortcut = Shortcut::new(Route::WeekPlan, "a", |t| t.week_plan.keep());
 pub const EDIT: Shortcut = Shortcut::new(Route::WeekPlan, "e", |t| t.week_plan.edit());
 pub const OPEN: Shortcut = Shortcut::new(Route::WeekPlan, "Enter", |t| t.ideas.open_post()).step();
-pub const REWRITE: Shortcut = Shortcut::new(Route::WeekPlan, "r", |t| t.week_plan.rewrite());
-pub const ANOTHER: Shortcut = Shortcut::new(Route::WeekPlan, "n", |t| t.week_plan.another());
+pub const ASK: Shortcut = Shortcut::new(Route::WeekPlan, "r", |t| t.post_changes.ask());
 pub const DISCARD: Shortcut = Shortcut::new(Route::WeekPlan, "Delete", |t| t.week_plan.discard());
 pub const CHAT: Shortcut = Shortcut::new(Route::WeekPlan, "p", |t| t.week_plan.chat_title());
 pub const TELL: Shortcut = Shortcut::new(Route::WeekPlan, "m", |t| t.owner_notes.title());
@@ -36,8 +36,7 @@ pub const ENTRY: Entry = Entry::page(Place::Behind(Route::Calendar), |t| t.week_
         SCHEDULE_ALL,
         KEEP,
         EDIT,
-        REWRITE,
-        ANOTHER,
+        ASK,
         ANOTHER_DESIGN,
         CHANGE_PHOTO,
         EDIT_WORDS,

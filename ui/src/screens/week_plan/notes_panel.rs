@@ -1,0 +1,211 @@
+//! "Tell Sendoff anything" below a planned week. A connected writer reads a message at once, and otherwise it waits for a chat.
+
+use contract::news::NotesAndItems;
+use contract::post_changes::{ChangeState, PostChange};
+use domain::id::PersonaId;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::answer::Answer;
+use super::changes::{Attempt, Changes, Outcome, Request, use_changes};
+use super::items::Chips;
+use super::material::use_typed_news;
+use super::news::use_note_box;
+use super::wishes::{WishChat, WishChips};
+use crate::backend::Query;
+use crate::components::{Button, Glyph, Icon, IconButton, Look};
+use crate::frame::context::{Toaster, use_frame};
+use crate::platform;
+use crate::screens::assistant::failure;
+use crate::screens::questions::refusal;
+
+const FIELD: &str = "plan-note-text";
+/// The empty element at the end of the page, in which the chips unfold without covering a post.
+pub const LIST_PLACE: &str = "plan-notes-place";
+const TOGGLE: &str = "plan-notes-toggle";
+/// It gets the focus when a chip goes, because the toggle goes with the last one.
+const PAGE: &str = "week-plan";
+
+fn list_place() -> Option<Element> {
+    platform::document()?.get_element_by_id(LIST_PLACE)
+}
+
+fn reveal_list() {
+    platform::after_frame(|| list_place().iter().for_each(platform::scroll_near));
+}
+
+/// The wishes that wait, and those that the last message was about.
+fn listed(changes: &Changes) -> Vec<PostChange> {
+    let read = match changes.attempt(None) {
+        Some(Attempt { outcome: Outcome::Made(made), .. }) => made.changes.as_slice(),
+        _ => &[],
+    };
+    let is_answered =
+        |change: &&PostChange| change.state != ChangeState::Waiting && read.iter().any(|one| one.id == change.id);
+    changes.waiting().chain(changes.all.iter().filter(is_answered)).cloned().collect()
+}
+
+/// The writer's progress with the last message, or why it failed while something still `waits`.
+fn status(changes: &Changes, waits: bool, toaster: &Toaster) -> Html {
+    let texts = toaster.texts;
+    let t = texts.post_changes;
+    let Some(Attempt { request, outcome }) = changes.attempt(None).cloned() else { return Html::default() };
+    match outcome {
+        Outcome::Running(job) => {
+            let stop = move |_: MouseEvent| {
+                platform::focus_id(FIELD);
+                job.stop();
+            };
+            html! {
+                <div class="row">
+                    <p class="sm">{ t.reading() }</p>
+                    <progress class="grow" aria-label={t.reading()} />
+                    <Button id="plan-note-stop" onclick={stop}>{ texts.week_plan.stop() }</Button>
+                </div>
+            }
+        }
+        Outcome::Failed(error) if waits => html! {
+            <div class="stack">
+                { failure(&error, texts) }
+                <div class="row wrap">
+                    <Button id="plan-note-retry" onclick={changes.ask.reform(move |_: MouseEvent| request.clone())}>{ texts.frame.retry() }</Button>
+                    if changes.may_chat { <Button icon={Icon::Copy} onclick={changes.copy.reform(|_: MouseEvent| ())}>{ t.copy_for_chat() }</Button> }
+                </div>
+            </div>
+        },
+        Outcome::Failed(_) | Outcome::Made(_) => Html::default(),
+    }
+}
+
+/// Takes back what the writer did with the last message.
+fn undo_all(changes: &Changes, told: &NotesAndItems, toaster: &Toaster) -> Html {
+    let Some(Attempt { outcome: Outcome::Made(made), .. }) = changes.attempt(None) else { return Html::default() };
+    let is_done = |change: &PostChange| change.state == ChangeState::Done;
+    if !listed(changes).iter().any(is_done) && !told.items.iter().any(|item| made.items.contains(&item.id)) {
+        return Html::default();
+    }
+    let steps = made.undo.clone();
+    let toaster = toaster.clone();
+    let label = toaster.texts.post_changes.undo_all();
+    let onclick = changes.dismiss.reform(move |_: MouseEvent| {
+        platform::focus_id(PAGE);
+        toaster.undo_in_steps(&steps);
+        None
+    });
+    html! { <Button id="plan-note-undo" look={Look::Quiet} {onclick}>{ label }</Button> }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub persona: PersonaId,
+    pub told: Query<NotesAndItems>,
+    pub answer: Answer,
+    /// The week is being written.
+    pub is_running: bool,
+}
+
+/// Its chips unfold at the end of the page while something is new or waits.
+#[component]
+pub fn NotesPanel(props: &Props) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let t = texts.owner_notes;
+    let changes = use_changes();
+    let typed = use_typed_news(props.persona);
+    let onsaved = match changes.is_connected {
+        true => changes.ask.reform(|()| Request::Box { everyones: false }),
+        false => Callback::noop(),
+    };
+    let note_box = use_note_box(FIELD, &typed, ".planned-post.current, #plan-more", onsaved);
+    let told = props.told.data.clone().unwrap_or_default();
+    let wishes = listed(&changes);
+    let count = told.notes.len() + told.items.len() + wishes.len();
+    let to_send = told.notes.iter().filter(|note| !note.is_read).count() + changes.waiting().count();
+    let asked = told.items.iter().filter(|item| item.question.is_some()).count();
+    let imported = props.answer.imported.as_ref().map_or(0, |done| done.items.len());
+    let is_reading = changes.job(None).is_some();
+    let is_open = use_state_eq(|| false);
+    use_effect_with((to_send + asked, imported, is_reading, changes.copied.clone()), {
+        let is_open = is_open.setter();
+        let is_connected = changes.is_connected;
+        move |(waiting, imported, _, copied)| {
+            if waiting + imported > 0 {
+                is_open.set(true);
+                let is_typing = platform::focused().is_some_and(|focused| focused.id() == FIELD);
+                if is_typing || (is_connected && copied.is_some()) {
+                    reveal_list();
+                }
+            }
+        }
+    });
+    let place = use_state_eq(|| None::<Element>);
+    use_effect_with((), {
+        let place = place.setter();
+        move |()| place.set(list_place())
+    });
+    if !typed.may_change && count == 0 {
+        return Html::default();
+    }
+    let send = changes.ask.reform(|_: MouseEvent| Request::Box { everyones: true });
+    let has_chat = changes.may_chat && (!changes.is_connected || changes.copied.is_some());
+    let writer = html! {
+        if to_send > 0 && !is_reading {
+            <div class="notes-writer">
+                if changes.is_connected || !changes.may_chat {
+                    <Button id="plan-send-changes" icon={Icon::Sparkle} busy={props.is_running} onclick={send}>{ texts.post_changes.send_all(to_send) }</Button>
+                }
+                if has_chat { <WishChat persona={props.persona} count={to_send} answer={props.answer.clone()} /> }
+            </div>
+        }
+    };
+    let unfold = is_open.setter().to_callback().reform(|_: MouseEvent| {
+        reveal_list();
+        true
+    });
+    let fold = is_open.setter().to_callback().reform(|_: MouseEvent| {
+        platform::focus_id(TOGGLE);
+        false
+    });
+    let hint = if typed.may_change && !told.items.is_empty() { t.click_to_correct() } else { t.list() };
+    let list = (*place).clone().filter(|_| *is_open && count > 0).map(|place| {
+        let list = html! {
+            <section id="plan-notes" class="card notes-panel" aria-label={t.list()}>
+                <div class="notes-main">
+                    <div class="row">
+                        <p class="sm muted grow">{ hint }</p>
+                        { undo_all(&changes, &told, &toaster) }
+                        <IconButton id="plan-notes-fold" icon={Icon::Down} label={t.fold()} onclick={fold} />
+                    </div>
+                    <WishChips changes={wishes} beside={PAGE} />
+                    <Chips persona={props.persona} told={told.clone()} may_change={typed.may_change} is_reading={props.is_running || is_reading} beside={PAGE} />
+                </div>
+                { writer }
+            </section>
+        };
+        create_portal(list, place)
+    });
+    let summary = match (asked, to_send) {
+        (1.., _) => t.questions(asked),
+        (0, 1..) if !is_reading => texts.post_changes.waiting(to_send),
+        (0, _) => t.saved(count),
+    };
+    html! {
+        <section class="card notes-panel notes-box" aria-label={t.title()}>
+            <div class="notes-main">
+                <div id="plan-note-status" aria-live="polite">{ status(&changes, to_send > 0, &toaster) }</div>
+                <div class="row">
+                    if typed.may_change {
+                        <label for={FIELD} class="row"><Glyph icon={Icon::Sparkle} />{ t.title() }</label>
+                        { note_box.field }
+                        <IconButton id="plan-note-add" icon={Icon::Send} label={t.send()} disabled={!typed.has_text()} onclick={note_box.onsave} />
+                    }
+                    if count > 0 {
+                        <button type="button" id={TOGGLE} class="btn quiet" onclick={unfold}>{ summary }<Glyph icon={Icon::Up} /></button>
+                    }
+                </div>
+                if let Some(error) = &props.told.error { { refusal(error, texts) } }
+                { note_box.refusal }
+            </div>
+            { list.unwrap_or_default() }
+        </section>
+    }
+}
