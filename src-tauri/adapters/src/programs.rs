@@ -67,6 +67,13 @@ impl Programs for SystemPrograms {
         Some(listed.split(',').filter_map(|port| port.trim().parse().ok()).collect())
     }
 
+    fn writer_ports(&self) -> Option<WriterPorts> {
+        let listed = std::env::var("SENDOFF_TEST_WRITER_PORTS").ok().filter(|_| cfg!(debug_assertions))?;
+        let ports: Vec<u16> = listed.split(',').filter_map(|port| port.parse().ok()).collect();
+        let [chatgpt_login, chatgpt_api, openrouter_login, openrouter_api] = ports.try_into().ok()?;
+        Some(WriterPorts { chatgpt_login, chatgpt_api, openrouter_login, openrouter_api })
+    }
+
     fn memory_bytes(&self) -> Option<u64> {
         crate::os::memory_bytes()
     }

@@ -14,6 +14,7 @@ use contract::reposts::ScheduleRepost;
 use contract::teams::{GetTeams, OpenTeam, StartTeamSignIn, SyncNow};
 use contract::vault::{CreateVault, RecoverVault, UnlockVault};
 use contract::videos::BeginVideo;
+use contract::writers::StartWriterSignIn;
 use contract::{Access, ApiError, Command, TABLE, Tag};
 use engine::ports::Place;
 use engine::{Host, read_request};
@@ -97,6 +98,7 @@ async fn answer(
         StartServiceSignIn::NAME => sign_in::through_service(host, read_request(body)?).await,
         ConnectPlugin::NAME => sign_in::with_plugin(host, read_request(body)?).await,
         StartTeamSignIn::NAME => sign_in::at_a_team(host, read_request(body)?).await,
+        StartWriterSignIn::NAME => sign_in::at_a_writer(host, read_request(body)?).await,
         OpenPhonePage::NAME | OpenPhoneUpload::NAME => crate::phone::serve(host, name, body).await,
         PublishNow::NAME => publish::call_publish_now(host, read_request(body)?).await,
         DecideJob::NAME => publish::call_decide_job(host, read_request(body)?).await,

@@ -6,6 +6,7 @@ use contract::network::PasteCallback;
 use contract::plugin_accounts::ConnectPlugin;
 use contract::teams::{StartTeamSignIn, TeamSignIn, TeamSignInProgress};
 use contract::vault::Secret;
+use contract::writers::{StartWriterSignIn, WriterSignIn, WriterSignInProgress};
 use contract::{ApiError, Event};
 use domain::network::app::expects_paste;
 use engine::Host;
@@ -92,6 +93,24 @@ pub async fn at_a_team(host: &Host, mut request: StartTeamSignIn) -> Result<Stri
             state @ TeamSignIn::Done { .. } => return Ok(json!(state).to_string()),
             TeamSignIn::Failed { error } => return Err(error),
             TeamSignIn::WaitingForBrowser { .. } | TeamSignIn::Finishing => {}
+        }
+        step(&mut events).await;
+    }
+}
+
+/// The same at ChatGPT or OpenRouter.
+///
+/// # Errors
+/// As [`run`].
+pub async fn at_a_writer(host: &Host, request: StartWriterSignIn) -> Result<String, ApiError> {
+    let mut events = host.events();
+    let flow = host.run(request).await?;
+    sent(&flow);
+    loop {
+        match host.run(WriterSignInProgress { flow: flow.flow }).await? {
+            state @ WriterSignIn::Done { .. } => return Ok(json!(state).to_string()),
+            WriterSignIn::Failed { error } => return Err(error),
+            WriterSignIn::WaitingForBrowser { .. } | WriterSignIn::Finishing => {}
         }
         step(&mut events).await;
     }

@@ -40,6 +40,8 @@ pub struct Return {
     pub error_reason: Option<String>,
     /// A publishing service's id of the account that was signed in to.
     pub channel: Option<String>,
+    /// The client that OpenAI registered during the sign-in.
+    pub client_id: Option<String>,
 }
 
 /// Reads a link by a strict grammar; `None` for everything else.
@@ -119,12 +121,14 @@ pub fn parse_return(url: &Url) -> Option<Return> {
     let (mut state, mut code, mut iss, mut error) = (None, None, None, None);
     let mut channel = None;
     let mut error_reason = None;
+    let mut client_id = None;
     for (name, value) in url.query_pairs() {
         let slot = match &*name {
             "accountId" => &mut channel,
             "state" => &mut state,
             // a publishing service keeps the code, and only names the network that it connected
             "code" | "connected" => &mut code,
+            "client_id" => &mut client_id,
             "iss" => &mut iss,
             "error" => &mut error,
             "error_reason" => &mut error_reason,
@@ -137,7 +141,7 @@ pub fn parse_return(url: &Url) -> Option<Return> {
     if code.is_some() == error.is_some() {
         return None;
     }
-    Some(Return { state: state?, code: code.map(SecretString::from), iss, error, error_reason, channel })
+    Some(Return { state: state?, code: code.map(SecretString::from), iss, error, error_reason, channel, client_id })
 }
 
 #[cfg(test)]

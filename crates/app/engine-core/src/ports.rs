@@ -310,6 +310,11 @@ pub trait Programs: Send + Sync + fmt::Debug {
         None
     }
 
+    /// The servers of a test, in place of ChatGPT and OpenRouter.
+    fn writer_ports(&self) -> Option<WriterPorts> {
+        None
+    }
+
     /// This computer's memory, if the system tells.
     fn memory_bytes(&self) -> Option<u64> {
         None
@@ -326,6 +331,15 @@ pub struct CommandLine {
     /// An absolute path.
     pub program: String,
     pub arguments: Vec<String>,
+}
+
+/// Ports on 127.0.0.1.
+#[derive(Debug, Clone, Copy)]
+pub struct WriterPorts {
+    pub chatgpt_login: u16,
+    pub chatgpt_api: u16,
+    pub openrouter_login: u16,
+    pub openrouter_api: u16,
 }
 
 /// Keeps the computer awake until it is dropped. Dropping it never blocks.

@@ -46,6 +46,7 @@ mod threads;
 mod tiktok;
 pub mod webhook;
 mod wire;
+pub mod writers;
 pub mod x;
 mod youtube;
 

@@ -5,6 +5,7 @@ use std::sync::{Mutex, PoisonError};
 
 use contract::accounts::ConnectState;
 use contract::teams::TeamSignIn;
+use contract::writers::WriterSignIn;
 use contract::{ApiError, Code};
 use jiff::Timestamp;
 use tokio::task::AbortHandle;
@@ -44,7 +45,7 @@ macro_rules! stages {
     )+};
 }
 
-stages!(ConnectState, TeamSignIn);
+stages!(ConnectState, TeamSignIn, WriterSignIn);
 
 #[derive(Debug)]
 struct Flow<P, S> {

@@ -23,9 +23,23 @@ const CONNECTIONS_MAX: usize = 16;
 #[derive(Debug)]
 pub(super) struct Listener {
     socket: TcpListener,
-    port: u16,
-    /// The only host that a request may name.
+    route: Route,
+}
+
+/// The only address that a request may name.
+#[derive(Debug, Clone, Copy)]
+struct Route {
     host: &'static str,
+    port: u16,
+    path: &'static str,
+    /// The secret follows the path, for a service that returns no `state`.
+    has_secret: bool,
+}
+
+impl Route {
+    fn authority(self) -> String {
+        format!("{}:{}", self.host, self.port)
+    }
 }
 
 impl Listener {
@@ -33,15 +47,23 @@ impl Listener {
     pub async fn bind(port: u16) -> io::Result<Self> {
         let socket = TcpListener::bind(("127.0.0.1", port)).await?;
         let port = socket.local_addr()?.port();
-        Ok(Self { socket, port, host: "127.0.0.1" })
+        Ok(Self { socket, route: Route { host: "127.0.0.1", port, path: PATH, has_secret: false } })
     }
 
     pub(super) fn named_localhost(self) -> Self {
-        Self { host: "localhost", ..self }
+        Self { route: Route { host: "localhost", ..self.route }, ..self }
+    }
+
+    pub(super) fn at_path(self, path: &'static str) -> Self {
+        Self { route: Route { path, ..self.route }, ..self }
+    }
+
+    pub(super) fn with_secret_in_path(self) -> Self {
+        Self { route: Route { has_secret: true, ..self.route }, ..self }
     }
 
     pub fn redirect(&self) -> String {
-        format!("http://{}:{}{PATH}", self.host, self.port)
+        format!("http://{}{}", self.route.authority(), self.route.path)
     }
 
     /// Waits for the first return that brings `secret`; everything else is answered with 404 and changes nothing, so that no
@@ -55,10 +77,10 @@ impl Listener {
                 Some(back) = first.recv() => return back,
                 accepted = self.socket.accept() => {
                     let (Ok((stream, _)), Ok(place)) = (accepted, places.clone().try_acquire_owned()) else { continue };
-                    let (found, own, secret) = (found.clone(), format!("{}:{}", self.host, self.port), Arc::clone(&secret));
+                    let (found, route, secret) = (found.clone(), self.route, Arc::clone(&secret));
                     spawn(async move {
                         let _place = place;
-                        let answered = tokio::time::timeout(READ_PATIENCE, answer(stream, &own, &secret, t)).await;
+                        let answered = tokio::time::timeout(READ_PATIENCE, answer(stream, route, &secret, t)).await;
                         if let Ok(Ok(Some(back))) = answered {
                             // a second one finds nobody listening
                             let _ = found.try_send(back);
@@ -70,8 +92,8 @@ impl Listener {
     }
 }
 
-async fn answer(mut stream: TcpStream, own: &str, secret: &str, t: ConnectTexts) -> io::Result<Option<Return>> {
-    let back = read_return(&mut stream, own).await?.filter(|back| same(&back.state, secret));
+async fn answer(mut stream: TcpStream, route: Route, secret: &str, t: ConnectTexts) -> io::Result<Option<Return>> {
+    let back = read_return(&mut stream, route).await?.filter(|back| same(&back.state, secret));
     let (status, text) = match &back {
         Some(_) => ("200 OK", t.close_page()),
         None => ("404 Not Found", t.not_found()),
@@ -89,7 +111,7 @@ async fn answer(mut stream: TcpStream, own: &str, secret: &str, t: ConnectTexts)
     Ok(back)
 }
 
-async fn read_return(stream: &mut TcpStream, own: &str) -> io::Result<Option<Return>> {
+async fn read_return(stream: &mut TcpStream, route: Route) -> io::Result<Option<Return>> {
     let mut head = Vec::new();
     let mut chunk = [0u8; 2048];
     loop {
@@ -102,19 +124,26 @@ async fn read_return(stream: &mut TcpStream, own: &str) -> io::Result<Option<Ret
         let mut request = httparse::Request::new(&mut headers);
         match request.parse(&head) {
             Ok(httparse::Status::Partial) => {}
-            Ok(httparse::Status::Complete(_)) => return Ok(judge(&request, own)),
+            Ok(httparse::Status::Complete(_)) => return Ok(judge(&request, route)),
             Err(_) => return Ok(None),
         }
     }
 }
 
-fn judge(request: &httparse::Request<'_, '_>, own: &str) -> Option<Return> {
+fn judge(request: &httparse::Request<'_, '_>, route: Route) -> Option<Return> {
+    let own = route.authority();
     let mut hosts = request.headers.iter().filter(|header| header.name.eq_ignore_ascii_case("host"));
     let host = hosts.next()?;
     let right_host = host.value == own.as_bytes() && hosts.next().is_none();
     if request.method != Some("GET") || !right_host {
         return None;
     }
-    let url = Url::parse(&format!("http://{own}{}", request.path?)).ok()?;
-    if url.path() != PATH || url.host_str() != own.split(':').next() { None } else { parse_return(&url) }
+    let mut url = Url::parse(&format!("http://{own}{}", request.path?)).ok()?;
+    let rest = url.path().strip_prefix(route.path)?.to_owned();
+    if route.has_secret {
+        url.query_pairs_mut().append_pair("state", rest.strip_prefix('/')?);
+    } else if !rest.is_empty() {
+        return None;
+    }
+    if url.host_str() == Some(route.host) { parse_return(&url) } else { None }
 }

@@ -61,6 +61,20 @@ impl WayBack {
         Ok(Self { redirect: listener.redirect(), secret: engine.random_text()?, listener: Some(listener) })
     }
 
+    /// A listener on a free port, for a service that prescribes the path.
+    pub async fn open_at_path(engine: &Engine, path: &'static str) -> Result<Self, ApiError> {
+        let listener = Listener::bind(0).await.map_err(|error| internal(&error))?.at_path(path);
+        Ok(Self { redirect: listener.redirect(), secret: engine.random_text()?, listener: Some(listener) })
+    }
+
+    /// A listener at `localhost` whose path ends with the secret, for a service that returns no `state`.
+    pub async fn open_at_secret_path(engine: &Engine) -> Result<Self, ApiError> {
+        let listener = Listener::bind(0).await.map_err(|error| internal(&error))?;
+        let listener = listener.named_localhost().with_secret_in_path();
+        let secret = engine.random_text()?;
+        Ok(Self { redirect: format!("{}/{secret}", listener.redirect()), secret, listener: Some(listener) })
+    }
+
     /// Listens, if this way needs it, and does `finish` with what comes back.
     pub fn listen<F>(
         &mut self,
