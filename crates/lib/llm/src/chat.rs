@@ -1,15 +1,16 @@
-//! Streamed chat completions.
+//! Streamed chats, and their format in chat completions.
 
 use std::time::Duration;
 
 use egress::{EventBounds, EventStream, Opened, Request};
 use serde_json::{Map, Value, json};
 
+use crate::endpoint::Service;
 use crate::retry::{Busy, Failure};
 use crate::servers::Kind;
 use crate::thinking::without_thinking;
 use crate::tool_calls::{ToolCall, ToolCalls, ToolDefinition, has_unparsed_call};
-use crate::{Endpoint, Error};
+use crate::{Endpoint, Error, plan};
 
 /// Bytes of one answer. A model that goes on is cut off.
 const ANSWER_MAX: usize = 64 * 1024;
@@ -88,6 +89,25 @@ pub struct Answer {
     thought: bool,
 }
 
+/// What one event of a stream did to the answer.
+#[derive(Debug)]
+pub(crate) enum Step {
+    More,
+    Done,
+    /// The server reported an error. `status` is 200 unless the error stands for another.
+    Refused {
+        status: u16,
+        body: String,
+    },
+    Failed(Error),
+}
+
+impl Step {
+    pub(crate) fn unreadable() -> Self {
+        Self::Failed(Error::BadAnswer("an event isn't a JSON object".to_owned()))
+    }
+}
+
 impl Answer {
     /// The text without thinking.
     pub fn prose(&self) -> &str {
@@ -104,6 +124,18 @@ impl Answer {
         let has_tags = without_thinking(&self.text).len() < self.text.len();
         let thought = self.thought || has_tags;
         !self.filtered && if self.is_empty() { thought || self.cut_off } else { thought && self.cut_off }
+    }
+
+    /// Takes in one event of a stream of chat completions.
+    fn step(&mut self, data: &str) -> Step {
+        if data.trim() == "[DONE]" {
+            return Step::Done;
+        }
+        let chunk: Value = serde_json::from_str(data).unwrap_or_default();
+        if let Some(status) = error_status(&chunk) {
+            return Step::Refused { status, body: data.to_owned() };
+        }
+        if self.add(&chunk) { Step::More } else { Step::unreadable() }
     }
 
     /// Takes in one chunk of a stream, or a whole completion. Returns whether it had the form of one.
@@ -162,7 +194,11 @@ impl Endpoint {
         timeout: Duration,
         mut on_text: impl FnMut(&str) + Send,
     ) -> Result<Answer, Error> {
-        let mut options = options(self.host(), self.is_self_hosted(), model, max_tokens);
+        let mut options = match self.service {
+            // a plan refuses a token limit and a temperature
+            Service::Plan => Map::new(),
+            _ => options(self.host(), self.is_self_hosted(), model, max_tokens),
+        };
         let (mut has_other_options, mut is_smaller, mut retries) = (false, false, 0);
         let mut answer = loop {
             let opened = self.open(model, messages, tools, options.clone(), timeout).await?;
@@ -202,12 +238,12 @@ impl Endpoint {
     }
 
     pub fn is_self_hosted(&self) -> bool {
-        self.is_loopback() || self.kind != Kind::Other
+        !self.is_provider() && (self.is_loopback() || self.kind != Kind::Other)
     }
 
     /// The options with which a refused request may still succeed.
     fn second_try(&self, status: u16, body: &str, mut options: Map<String, Value>) -> Option<Map<String, Value>> {
-        if !matches!(status, 400 | 422) {
+        if !matches!(status, 400 | 422) || options.is_empty() {
             return None;
         }
         // on this API, OpenAI's newer models call tools only without reasoning
@@ -228,8 +264,10 @@ impl Endpoint {
             Opened::Answer(response) if response.is_success() => {
                 let (whole, mut answer): (Value, _) = (response.json().map_err(Error::from)?, Answer::default());
                 if whole.pointer("/choices/0/message").is_none() {
-                    let unreadable = || Error::BadAnswer("the response has no message".to_owned()).into();
-                    return Err(self.error_in(&whole, &response.text()).unwrap_or_else(unreadable));
+                    return Err(match error_status(&whole) {
+                        Some(status) => self.failure(status, &response.text()),
+                        None => Error::BadAnswer("the response has no message".to_owned()).into(),
+                    });
                 }
                 answer.add(&whole);
                 Ok(answer)
@@ -240,11 +278,9 @@ impl Endpoint {
         }
     }
 
-    /// An error that came after the status 200. `text` is `chunk` as it was sent.
-    fn error_in(&self, chunk: &Value, text: &str) -> Option<Failure> {
-        let code = chunk.get("error").filter(|error| !error.is_null())?.get("code").and_then(Value::as_u64);
-        let status = code.and_then(|code| u16::try_from(code).ok()).unwrap_or(200);
-        Some(Failure { error: self.refusal(status, text), busy: Busy::of_error(status, text) })
+    /// An error that came after the status 200.
+    fn failure(&self, status: u16, body: &str) -> Failure {
+        Failure { error: self.refusal(status, body), busy: Busy::of_error(status, body) }
     }
 
     #[boxed::boxed]
@@ -257,23 +293,39 @@ impl Endpoint {
         timeout: Duration,
     ) -> Result<Opened, Error> {
         body.insert("model".to_owned(), json!(model));
-        body.insert(
-            "messages".to_owned(),
-            messages.iter().map(|message| message.json(self.is_self_hosted())).collect(),
-        );
-        if !tools.is_empty() {
-            body.insert("tools".to_owned(), tools.iter().map(|tool| tool.json(self.host())).collect());
-        }
         body.insert("stream".to_owned(), json!(true));
-        let request = Request::post(self.at("chat/completions")).json(&body).timeout(timeout);
+        let (request, event_max) = if self.service == Service::Plan {
+            body.extend(plan::fields(messages, tools));
+            // its stream comes without a content type
+            (Request::post(self.at("responses")).header("accept", "text/event-stream"), plan::EVENT_MAX)
+        } else {
+            body.extend(self.completion_fields(messages, tools));
+            (Request::post(self.at("chat/completions")), EVENT_MAX)
+        };
+        let request = request.json(&body).timeout(timeout);
         // a local server closes idle connections early, and a new one costs nothing there
         let request = if self.is_loopback() { request.fresh_connection() } else { request };
-        let bounds = EventBounds { line_max: EVENT_MAX, data_max: EVENT_MAX, idle_max: timeout };
+        let bounds = EventBounds { line_max: event_max, data_max: event_max, idle_max: timeout };
         Ok(self.egress.events(self.signed(request).max_response_bytes(EVENT_MAX), bounds).await?)
+    }
+
+    fn completion_fields(&self, messages: &[Message], tools: &[ToolDefinition]) -> Map<String, Value> {
+        let mut fields = Map::new();
+        let messages = messages.iter().map(|message| message.json(self.is_self_hosted()));
+        fields.insert("messages".to_owned(), messages.collect());
+        if !tools.is_empty() {
+            fields.insert("tools".to_owned(), tools.iter().map(|tool| tool.json(self.host())).collect());
+        }
+        // not among the options, which a second try leaves out
+        if let Service::OpenRouter(providers) = self.service {
+            fields.extend(providers.preference().map(|preference| ("provider".to_owned(), preference)));
+        }
+        fields
     }
 
     async fn read(&self, mut events: EventStream, mut on_text: impl FnMut(&str)) -> Result<Answer, Failure> {
         let mut answer = Answer::default();
+        let mut output = (self.service == Service::Plan).then(plan::Output::default);
         loop {
             let event = match events.next().await {
                 Ok(Some(event)) => event,
@@ -282,26 +334,33 @@ impl Endpoint {
                 Ok(None) => return Err(Error::Interrupted.into()),
                 Err(error) => return Err(Error::from(error).into()),
             };
-            if event.data.trim() == "[DONE]" {
-                return Ok(answer);
-            }
-            let chunk: Value = serde_json::from_str(&event.data).unwrap_or_default();
-            if let Some(failure) = self.error_in(&chunk, &event.data) {
-                // text has been shown and paid for, so its request isn't repeated
-                return Err(if answer.text.is_empty() { failure } else { failure.error.into() });
-            }
             let before = answer.text.len();
-            if !answer.add(&chunk) {
-                return Err(Error::BadAnswer("an event isn't a JSON object".to_owned()).into());
-            }
+            let step = match &mut output {
+                Some(output) => output.step(&event.data, &mut answer),
+                None => answer.step(&event.data),
+            };
             if answer.text.len() > ANSWER_MAX || answer.tool_calls.is_too_large() {
                 return Ok(Answer { cut_off: true, ..answer });
             }
-            if answer.text.len() > before {
+            if answer.text.len() != before {
                 on_text(without_thinking(&answer.text));
+            }
+            match step {
+                Step::More => {}
+                Step::Done => return Ok(answer),
+                Step::Refused { status, body } if answer.text.is_empty() => return Err(self.failure(status, &body)),
+                // text has been shown and paid for, so its request isn't repeated
+                Step::Refused { status, body } => return Err(self.refusal(status, &body).into()),
+                Step::Failed(error) => return Err(error.into()),
             }
         }
     }
+}
+
+/// The status that an error in a completion stands for, or 200 if it names none.
+fn error_status(chunk: &Value) -> Option<u16> {
+    let code = chunk.get("error").filter(|error| !error.is_null())?.get("code").and_then(Value::as_u64);
+    Some(code.and_then(|code| u16::try_from(code).ok()).unwrap_or(200))
 }
 
 /// Groq and OpenAI count an answer's limit against the tokens per minute, and say "Limit 8000, Requested 9100". Returns options that

@@ -19,7 +19,7 @@ impl Endpoint {
     /// for another one, Ollama counts with its smallest default, and LM Studio and llama-server's router don't say.
     #[boxed::boxed]
     pub async fn context_tokens(&self, model: &str) -> Option<u32> {
-        if self.is_preset() {
+        if self.is_provider() {
             return None;
         }
         tokio::time::timeout(TOTAL_TIMEOUT, self.any_context(model)).await.ok()?

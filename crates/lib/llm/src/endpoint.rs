@@ -7,9 +7,10 @@ use std::time::Duration;
 
 use egress::{Egress, Exception, Policy, Request, Url};
 
-use crate::Error;
+use crate::open_router::{self, Providers};
 use crate::retry::Sleep;
 use crate::servers::Kind;
+use crate::{Error, plan};
 
 /// Providers with an OpenAI-compatible endpoint, and their base URLs.
 pub const PRESETS: [(&str, &str); 5] = [
@@ -17,7 +18,7 @@ pub const PRESETS: [(&str, &str); 5] = [
     ("Anthropic", "https://api.anthropic.com/v1"),
     ("Gemini", "https://generativelanguage.googleapis.com/v1beta/openai"),
     ("Mistral", "https://api.mistral.ai/v1"),
-    ("OpenRouter", "https://openrouter.ai/api/v1"),
+    ("OpenRouter", open_router::URL),
 ];
 
 const URL_MAX: usize = 500;
@@ -42,13 +43,13 @@ impl Connections {
         let port = base.port_or_known_default().ok_or(Error::BadUrl)?;
         let own = loopback(&base).into_iter().filter_map(|address| Exception::host(address, port).ok());
         let egress = self.egress(own, private_servers)?;
-        Ok(Endpoint { egress, base, key: String::new(), kind: Kind::Other, sleep: None })
+        Ok(Endpoint { egress, base, key: String::new(), kind: Kind::Other, service: Service::Compatible, sleep: None })
     }
 
     /// Asks a server on another computer what it is, once, because Ollama and its like need other options than a provider.
     #[boxed::boxed]
     pub async fn identify(&self, endpoint: Endpoint) -> Endpoint {
-        if endpoint.is_loopback() || endpoint.is_preset() {
+        if endpoint.is_loopback() || endpoint.is_provider() {
             return endpoint;
         }
         let identified = || self.identified.lock().unwrap_or_else(PoisonError::into_inner);
@@ -104,6 +105,16 @@ fn loopback(url: &Url) -> Vec<IpAddr> {
     }
 }
 
+/// Whose rules an endpoint follows.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Service {
+    /// Any server with chat completions.
+    Compatible,
+    OpenRouter(Providers),
+    /// A ChatGPT plan, over the Responses API.
+    Plan,
+}
+
 /// An OpenAI-compatible server.
 #[derive(Clone)]
 pub struct Endpoint {
@@ -111,6 +122,7 @@ pub struct Endpoint {
     pub(crate) base: Url,
     key: String,
     pub(crate) kind: Kind,
+    pub(crate) service: Service,
     /// Waits before a retry. Without it, nothing is retried.
     pub(crate) sleep: Option<Sleep>,
 }
@@ -140,8 +152,9 @@ impl Endpoint {
         !loopback(&self.base).is_empty()
     }
 
-    pub(crate) fn is_preset(&self) -> bool {
-        PRESETS.iter().any(|(_, url)| *url == self.url())
+    /// A known provider, which needn't be asked what it is and runs nothing on this computer.
+    pub(crate) fn is_provider(&self) -> bool {
+        self.service != Service::Compatible || PRESETS.iter().any(|(_, url)| *url == self.url())
     }
 
     pub(crate) fn at(&self, path: &str) -> String {
@@ -174,6 +187,14 @@ impl Endpoint {
         let body: String = body.chars().filter(|letter| !letter.is_control()).take(500).collect();
         let (lower, detail) = (body.to_lowercase(), format!("HTTP {status}: {body}"));
         let says = |phrases: &[&str]| phrases.iter().any(|phrase| lower.contains(phrase));
+        let own = match self.service {
+            Service::Compatible => None,
+            Service::OpenRouter(_) => open_router::refusal(status, &lower),
+            Service::Plan => plan::refusal(status, &lower),
+        };
+        if let Some(error) = own {
+            return error(detail);
+        }
         match status {
             _ if says(&["anthropic-workspace-id"]) => Error::WorkspaceKey(detail),
             401 => Error::BadKey(detail),

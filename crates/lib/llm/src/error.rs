@@ -19,6 +19,21 @@ pub enum Error {
     WorkspaceKey(String),
     #[error("{0}")]
     NoCredit(String),
+    /// The ChatGPT plan's limit, or the share of it that the user gave this app.
+    #[error("{0}")]
+    PlanUsedUp(String),
+    /// The ChatGPT account's plan, workspace or region may not be used by other apps.
+    #[error("{0}")]
+    PlanIneligible(String),
+    /// ChatGPT refused the access token. The login has ended, unless a refresh still succeeds.
+    #[error("{0}")]
+    LoginEnded(String),
+    /// None of the model's providers at OpenRouter meets the data policy of the request or the account.
+    #[error("{0}")]
+    DataPolicy(String),
+    /// OpenRouter's free requests for today.
+    #[error("{0}")]
+    DailyLimit(String),
     #[error("{0}")]
     Blocked(String),
     #[error("{0}")]

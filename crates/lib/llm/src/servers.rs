@@ -5,8 +5,9 @@ use std::time::Duration;
 use egress::Request;
 use serde_json::{Value, json};
 
+use crate::endpoint::Service;
 use crate::listing::chat_models;
-use crate::{Endpoint, Error};
+use crate::{Endpoint, Error, plan};
 
 /// The default ports of Ollama, LM Studio and llama-server.
 pub const USUAL_PORTS: [u16; 3] = [11_434, 1_234, 8_080];
@@ -38,16 +39,12 @@ impl Endpoint {
     /// The server can't be reached, refuses the key or isn't OpenAI-compatible.
     #[boxed::boxed]
     pub async fn list(&self) -> Result<Listing, Error> {
-        let request = Request::get(self.at("models")).max_response_bytes(LIST_MAX);
-        let request = if self.is_loopback() { request.timeout(LOCAL_TIMEOUT).fresh_connection() } else { request };
-        let response = self.egress.send(self.signed_for_listing(request)).await?;
-        if !response.is_success() {
-            return Err(self.refusal(response.status, &response.text()));
+        if self.service == Service::Plan {
+            let entries = self.entries("models", "models").await?;
+            let models = plan::models(&entries).map(|name| (name.to_owned(), false));
+            return Ok(Listing { kind: Kind::Other, models: models.collect() });
         }
-        let listed: Value = response.json()?;
-        // Ollama without a model answers `null`
-        let data = listed.get("data").ok_or_else(|| Error::BadAnswer("the list has no `data`".to_owned()))?;
-        let entries = data.as_array().map(Vec::as_slice).unwrap_or_default();
+        let entries = self.entries("models", "data").await?;
         let owner = entries.first().and_then(|entry| entry.get("owned_by")?.as_str());
         let tags = self.tags().await.unwrap_or_default();
         let kind = match owner {
@@ -58,8 +55,26 @@ impl Endpoint {
             _ => Kind::Other,
         };
         let tags = tags.unwrap_or_default();
-        let models = chat_models(entries, &tags).into_iter().map(|name| (name.to_owned(), self.runs_here(name, &tags)));
+        let models =
+            chat_models(&entries, &tags).into_iter().map(|name| (name.to_owned(), self.runs_here(name, &tags)));
         Ok(Listing { kind, models: models.collect() })
+    }
+
+    /// The list that `path` answers in `field`.
+    #[boxed::boxed]
+    pub(crate) async fn entries(&self, path: &str, field: &str) -> Result<Vec<Value>, Error> {
+        let request = Request::get(self.at(path)).max_response_bytes(LIST_MAX);
+        let request = if self.is_loopback() { request.timeout(LOCAL_TIMEOUT).fresh_connection() } else { request };
+        let response = self.egress.send(self.signed_for_listing(request)).await?;
+        if !response.is_success() {
+            return Err(self.refusal(response.status, &response.text()));
+        }
+        match response.json::<Value>()?.get_mut(field).map(Value::take) {
+            Some(Value::Array(entries)) => Ok(entries),
+            // Ollama without a model answers `null`
+            Some(_) => Ok(Vec::new()),
+            None => Err(Error::BadAnswer(format!("the list has no `{field}`"))),
+        }
     }
 
     /// Whether prompts for this model stay on this computer, as far as its server tells.
@@ -78,12 +93,13 @@ impl Endpoint {
             let text = |name: &str| tag.get(name).and_then(Value::as_str).unwrap_or_default().to_lowercase();
             !text("remote_host").is_empty() && (text("name") == model || text("name") == format!("{model}:latest"))
         };
-        self.is_loopback() && !model.ends_with("-cloud") && !model.ends_with(":cloud") && !tags.iter().any(is_relayed)
+        let is_cloud = self.is_provider() || model.ends_with("-cloud") || model.ends_with(":cloud");
+        self.is_loopback() && !is_cloud && !tags.iter().any(is_relayed)
     }
 
     /// Ollama's own list of models. `None` from another server.
     async fn tags(&self) -> Result<Option<Vec<Value>>, Error> {
-        if self.is_preset() {
+        if self.is_provider() {
             return Ok(None);
         }
         let request = Request::get(self.at_root("api/tags")).timeout(LOCAL_TIMEOUT).fresh_connection();

@@ -73,10 +73,13 @@ impl ToolCall {
         }
     }
 
+    /// Servers parse earlier calls, and refuse the whole request if one is broken.
+    pub(crate) fn valid_arguments(&self) -> String {
+        Value::Object(self.arguments().unwrap_or_default()).to_string()
+    }
+
     fn json(&self) -> Value {
-        // servers parse earlier calls, and refuse the whole request if one is broken
-        let arguments = Value::Object(self.arguments().unwrap_or_default()).to_string();
-        let function = json!({ "name": self.name, "arguments": arguments });
+        let function = json!({ "name": self.name, "arguments": self.valid_arguments() });
         let fields = [("id", json!(self.id)), ("type", json!("function")), ("function", function)];
         fields.into_iter().chain(self.extra_content.clone().map(|extra| ("extra_content", extra))).collect()
     }
@@ -205,7 +208,7 @@ impl Endpoint {
     /// llama-server silently drops the tools if the model's chat template has no place for them, so it is asked first.
     #[boxed::boxed]
     pub async fn ignores_tools(&self) -> bool {
-        if self.is_preset() || !self.list().await.is_ok_and(|listing| listing.kind == Kind::LlamaServer) {
+        if self.is_provider() || !self.list().await.is_ok_and(|listing| listing.kind == Kind::LlamaServer) {
             return false;
         }
         let request = Request::get(self.at_root("props")).timeout(PROBE_TIMEOUT).fresh_connection();

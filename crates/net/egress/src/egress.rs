@@ -222,7 +222,7 @@ impl Egress {
         let hop = Hop { method, url: url?, headers, body, deadline: Instant::now() + timeout };
         let (response, Connection { target, .. }) =
             self.open(&hop, exceptions, !request.fresh_connection, Deadline::Head).await?;
-        if events::is_stream(&response) {
+        if events::is_stream(&response, &hop.headers) {
             return Ok(Opened::Events(EventStream::new(response, target, bounds, given_up)));
         }
         let left = hop.deadline.saturating_duration_since(Instant::now());

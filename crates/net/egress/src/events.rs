@@ -7,6 +7,7 @@ use std::fmt;
 use std::time::Duration;
 
 use bytes::{Buf, Bytes};
+use reqwest::header::{ACCEPT, CONTENT_TYPE, HeaderMap};
 use tokio::sync::watch;
 
 use crate::error::EgressError;
@@ -111,9 +112,10 @@ impl fmt::Debug for EventStream {
     }
 }
 
-/// Whether an answer is a stream of events.
-pub(crate) fn is_stream(response: &reqwest::Response) -> bool {
-    let kind = response.headers().get(reqwest::header::CONTENT_TYPE).and_then(|value| value.to_str().ok());
+/// Whether an answer is a stream of events. One without a content type is what the request's `Accept` asked for.
+pub(crate) fn is_stream(response: &reqwest::Response, request: &HeaderMap) -> bool {
+    let kind = response.headers().get(CONTENT_TYPE).or_else(|| request.get(ACCEPT));
+    let kind = kind.and_then(|value| value.to_str().ok());
     let essence = kind.and_then(|kind| kind.split(';').next()).map(str::trim);
     response.status().as_u16() == 200 && essence.is_some_and(|kind| kind.eq_ignore_ascii_case("text/event-stream"))
 }
