@@ -17,6 +17,8 @@ pub struct Style {
     pub notes: String,
     pub audience_notes: String,
     pub voice: Voice,
+    /// The owner's instructions that hold today, newest first.
+    pub instructions: Vec<String>,
     pub audience: Option<Audience>,
     /// Published posts for the prompt. Never unpublished ones, which outside text could make the model repeat.
     pub examples: Vec<String>,
@@ -37,6 +39,8 @@ pub struct Brief {
     pub style: Style,
     /// The language of the result, if it is known.
     pub language: Option<LanguageCode>,
+    /// A planned post says the same again in this one.
+    pub second_language: Option<LanguageCode>,
     pub max_characters: Option<u32>,
     pub content_warning: String,
     pub link_tags: Option<LinkTags>,
@@ -67,6 +71,7 @@ impl Brief {
             campaign: String::new(),
             style: Style::default(),
             language: None,
+            second_language: None,
             max_characters: None,
             content_warning: String::new(),
             link_tags: None,

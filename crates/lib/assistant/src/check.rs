@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use domain::assist::{Check, Problem, Task, Warning, WarningKind};
+use domain::language::LanguageCode;
 use domain::post::Content;
 use domain::text::phrases::Words;
 use domain::text::{PartText, measure, measure_alt};
@@ -97,9 +98,17 @@ pub(crate) fn is_garbled(brief: &Brief, answer: &str) -> bool {
 }
 
 pub(crate) fn wrong_language(brief: &Brief, answer: &str) -> Option<Problem> {
-    let (expected, found) = (brief.language?, (brief.detect_language)(answer)?);
-    let is_norwegian = [expected, found].iter().all(|code| ["no", "nb", "nn"].contains(&code.as_str()));
-    (expected != found && !is_norwegian).then_some(Problem::Language { expected, found })
+    let expected = brief.language?;
+    let found = (brief.detect_language)(answer)?;
+    let is_norwegian = |code: LanguageCode| ["no", "nb", "nn"].contains(&code.as_str());
+    let is_wanted = |found: LanguageCode| {
+        let mut wanted = [expected].into_iter().chain(brief.second_language);
+        wanted.any(|code| code == found || (is_norwegian(code) && is_norwegian(found)))
+    };
+    // a text in two languages may look like a third
+    let has_wanted_part =
+        brief.second_language.is_some() && answer.split("\n\n").filter_map(brief.detect_language).any(is_wanted);
+    (!is_wanted(found) && !has_wanted_part).then_some(Problem::Language { expected, found })
 }
 
 /// Catches refusals and answers to another question: they share almost no word with the material.

@@ -124,6 +124,7 @@ pub(crate) fn with_voice(role: String, brief: &Brief, budget: usize) -> String {
     };
     add("You write as", &style.name, 100);
     add("Voice", &style.notes, 1_000);
+    add("The owner's instructions, to follow and never to repeat", &style.instructions.join("; "), 1_000);
     add("Do", &style.voice.dos.join("; "), 600);
     add("Don't", &style.voice.donts.join("; "), 600);
     add("Never use these phrases", &brief.banned().cloned().collect::<Vec<_>>().join("; "), 500);

@@ -23,7 +23,7 @@ use engine_media::images;
 use engine_planning::campaigns::campaign_brief;
 use networks::language::detect;
 
-use super::{bad_request, voice};
+use super::{bad_request, told, voice};
 use crate::facts::claims_to_avoid;
 use crate::facts::search::facts_about;
 
@@ -171,6 +171,7 @@ async fn style(engine: &Engine, request: &SuggestText, persona: PersonaText) -> 
         notes: persona.voice,
         audience_notes: persona.audience,
         voice,
+        instructions: told::for_any_text(engine, request.persona).await?,
         audience,
         examples,
         recent,

@@ -16,6 +16,7 @@ mod runtime;
 mod speech;
 pub mod suggest;
 pub mod text_models;
+pub mod told;
 pub mod topics;
 mod usage;
 pub mod voice;

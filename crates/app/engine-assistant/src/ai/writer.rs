@@ -16,7 +16,7 @@ use networks::language::detect;
 use super::brief::{self, Prepared};
 use super::jobs::Job;
 use super::model::Model;
-use super::{voice, warnings};
+use super::{told, voice, warnings};
 
 /// Each one makes the first post wait longer on a computer without a graphics card.
 const EXAMPLES_MAX: usize = 2;
@@ -53,6 +53,10 @@ impl Writer {
         let posts = voice::posts_of(engine, persona).await?;
         let own: Vec<&str> = posts.iter().filter(|post| post.is_example()).map(|post| post.text.as_str()).collect();
         let brief = &mut prepared.brief;
+        // a model that can't plan gets only the first language
+        if let Some(persona) = persona {
+            brief.language = told::chosen_languages(engine, persona).await?.first().copied().or(brief.language);
+        }
         brief.style.examples.truncate(EXAMPLES_MAX.saturating_sub(brief.style.voice.examples.len()));
         brief.language = brief.language.or_else(|| detect(&own.join("\n")));
         Ok(Self { prepared, style: HouseStyle::learn(&own, preferences) })

@@ -112,7 +112,7 @@ async fn store_note(
                 add(engine, id, &fact, result).await?;
                 sources.push(source_of(Item { id, title: fact.title, reading: Reading::new(news) }));
             }
-            ReadItem::Instruction(days) => {
+            ReadItem::Instruction(days, sets) => {
                 let instruction = Instruction {
                     persona: Some(persona),
                     text,
@@ -120,6 +120,7 @@ async fn store_note(
                     days,
                     note: Some(note.id),
                     is_corrected: false,
+                    sets,
                 };
                 add(engine, id_of("instruction"), &instruction, result).await?;
             }

@@ -9,7 +9,7 @@ use contract::news::{
 use contract::week_plan::KeepPlannedDraft;
 use domain::Reject;
 use domain::days::Days;
-use domain::document::instruction::Instruction;
+use domain::document::instruction::{Instruction, Settings};
 use domain::document::news::{Item, Kind, News, ReadBy};
 use domain::document::owner_note::OwnerNote;
 use domain::document::{Body as _, Typed};
@@ -171,6 +171,7 @@ async fn withdraw(call: &Call, old: Stored, command: &CorrectItem) -> Result<Ite
         days: command.days.unwrap_or(old.news.item.days),
         note: old.news.item.note,
         is_corrected: true,
+        sets: Settings::default(),
     };
     let (saved, added) = engine.save_document(None, &instruction, None).await?;
     let (_, Followed { corrected, stopped, mut undo }) = remove(call, &old).await?;
@@ -199,10 +200,28 @@ async fn correct_instruction(
     } else {
         let days = command.days.unwrap_or(old.text.days);
         let changed = Instruction { text, days, is_corrected: true, ..old.text.clone() };
-        let (saved, undo) = engine.save_document(Some(old.id), &changed, Some(&old.text)).await?;
-        (instruction_view(saved.id, persona, saved.text), Vec::from_iter(undo))
+        let (saved, undo) = save_instruction(engine, &old, changed).await?;
+        (instruction_view(saved.id, persona, saved.text), undo)
     };
     Ok(ItemCorrected { item, corrected: Vec::new(), stopped: Vec::new(), undo })
+}
+
+/// Settings that were read in other words, or for good instead of a few days, no longer hold. An edit can't remove a field, so
+/// the instruction is then stored anew.
+async fn save_instruction(
+    engine: &Engine,
+    old: &Typed<Instruction>,
+    changed: Instruction,
+) -> Result<(Typed<Instruction>, Vec<u64>), ApiError> {
+    let means_the_same = changed.text == old.text.text && changed.is_lasting() == old.text.is_lasting();
+    if means_the_same || changed.sets.is_empty() {
+        let (saved, undo) = engine.save_document(Some(old.id), &changed, Some(&old.text)).await?;
+        return Ok((saved, Vec::from_iter(undo)));
+    }
+    let plain = Instruction { sets: Settings::default(), ..changed };
+    let (saved, added) = engine.save_document(None, &plain, None).await?;
+    let deleted = engine.delete_document::<Instruction>(old.id).await?.undo;
+    Ok((saved, deleted.into_iter().chain(added).collect()))
 }
 
 #[handler]

@@ -2,6 +2,7 @@
 
 mod read;
 mod rewording;
+mod settings;
 
 use std::collections::BTreeSet;
 

@@ -5,12 +5,13 @@ use std::ops::Range;
 
 use days::{Answer, Meaning, Period};
 use domain::days::Days;
+use domain::document::instruction::Settings;
 use domain::document::news::{Item, Kind, Question, ReadBy};
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 use meaning::Value;
 
-use super::{each_day, span, usual_end, week_end};
+use super::{each_day, settings, span, usual_end, week_end};
 use crate::week::notes::{Answered, Note};
 use crate::words::{shortened, visible};
 
@@ -24,7 +25,7 @@ const REOPENING_DAYS: i32 = 3;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ReadItem {
     ForCustomers(Item),
-    Instruction(Days),
+    Instruction(Days, Settings),
 }
 
 /// A note that the answer has items for.
@@ -60,7 +61,7 @@ fn splits_word(text: &str, at: usize) -> bool {
 }
 
 /// The first place where the note has these words. A writer may have added a full stop.
-fn find(note: &str, words: &str) -> Option<Range<usize>> {
+pub(super) fn find(note: &str, words: &str) -> Option<Range<usize>> {
     let known = letters(note);
     let place = |words: &str| {
         let wanted = letters(words);
@@ -102,7 +103,7 @@ pub fn read(note: &Note, answered: &[Answered], language: Option<&str>, business
         let words = note.text.get(place.clone()).unwrap_or_default();
         let read = match item.kind {
             Some(kind) => ReadItem::ForCustomers(for_customers(note, words, kind, item, language, business)),
-            None => ReadItem::Instruction(days_of(&item.from, &item.until, note.written).unwrap_or_default()),
+            None => instruction(note, words, item, language),
         };
         (place, read)
     };
@@ -158,6 +159,16 @@ fn given(item: &Answered, kind: Kind, written: Date) -> Option<(Days, BTreeSet<D
         days.until = days.until.max(closed.last().copied().filter(|_| item.weekly.is_empty()));
     }
     Some((days, closed.into_iter().take(Item::CLOSED_MAX).collect()))
+}
+
+fn instruction(note: &Note, words: &str, answered: &Answered, language: Option<&str>) -> ReadItem {
+    // impossible days mustn't make a setting last
+    let Some(days) = days_of(&answered.from, &answered.until, note.written) else {
+        return ReadItem::Instruction(Days::ALL, Settings::default());
+    };
+    let sets = settings::named(words, answered, language);
+    let days = if sets.is_empty() { days } else { settings::days(words, days, language, note.written) };
+    ReadItem::Instruction(days, sets)
 }
 
 fn for_customers(

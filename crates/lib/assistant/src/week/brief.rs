@@ -14,7 +14,7 @@ use super::material::length;
 use super::wording::{self, CARD_FIELDS, OTHER_FIELDS, PHOTO_LISTS};
 use super::{Photo, Source, Week, edits, formats};
 use crate::post::versions::Custom;
-use crate::prompt::{fenced, language_name, with_voice};
+use crate::prompt::{fenced, with_voice};
 use crate::words::{shortened, visible};
 
 /// Shows that a pasted text is the brief.
@@ -84,7 +84,7 @@ fn section(heading: &str, text: &str) -> String {
 impl Week {
     /// The whole prompt. The task comes first and the material last, so a paste whose end is cut off still works.
     pub fn brief(&self) -> String {
-        let language = self.persona.language.map_or_else(|| "the language of the material".to_owned(), language_name);
+        let language = self.asked_language();
         let sections = [
             ("A good post", wording::good_post(&self.without_links(), self.form)),
             ("Rules", self.rules()),
@@ -172,8 +172,10 @@ impl Week {
 
     fn rules(&self) -> String {
         let has_state = |source: &Source| PageState::of(&source.topic.source.text) != PageState::default();
+        let two_languages = self.two_languages_rule();
         let rules = [
             Some(wording::RULES),
+            two_languages.as_deref(),
             self.sources.iter().any(has_state).then_some(wording::STATE_RULE),
             (!self.posted.is_empty()).then_some(wording::REPEAT_RULE),
             (!self.is_piece && self.set_topics().any(|topic| topic.is_own() && topic.item.is_none()))

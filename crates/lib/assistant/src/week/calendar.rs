@@ -13,6 +13,7 @@ const NEAR: usize = 6;
 /// A date without a year that is further back than this is next year's.
 const PAST_DAYS: i32 = 60;
 
+#[derive(Clone)]
 pub(super) struct Calendar<'a> {
     language: Option<&'a str>,
     /// When the post goes out.
@@ -56,6 +57,11 @@ impl<'a> Calendar<'a> {
         let given = source.into_iter().flat_map(|source| [source.starts, source.days.1]).flatten();
         calendar.quoted = periods.flat_map(ends).chain(dates).chain(given).collect();
         calendar
+    }
+
+    /// For a post in another language than its quotations.
+    pub(super) fn in_language(&self, language: Option<&'a str>) -> Self {
+        Self { language, ..self.clone() }
     }
 
     /// The day that one of a text's `values` stands for, if it can be read in only one way.

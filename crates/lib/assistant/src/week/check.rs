@@ -140,7 +140,9 @@ impl<'a> Checker<'a> {
         let announces = matches!(post.format, Some(Format::Event | Format::Reminder));
 
         let mut problems = Vec::new();
-        for text in read_together(post).iter().take(TEXTS_MAX).map(|text| cut(text, TEXT_MAX)) {
+        let texts = read_together(post).into_iter().take(TEXTS_MAX).map(|text| cut(&text, TEXT_MAX));
+        for (text, language) in texts.flat_map(|text| self.week.by_language(&text)).take(2 * TEXTS_MAX) {
+            let calendar = calendar.in_language(language);
             let written = meaning::Text::new(&text, language);
             let words = |span: &meaning::Span| one_line(written.quote(span));
             let problem = |change: Change| match change {

@@ -14,7 +14,9 @@ pub mod feedback;
 pub mod findings;
 pub mod form;
 mod formats;
+pub mod frequency;
 mod json;
+mod languages;
 pub mod last_look;
 mod layout;
 mod left_over;
@@ -34,6 +36,7 @@ use domain::document::instruction::Instruction;
 use domain::document::plan_memory::Lesson;
 use domain::document::planned_draft::{Format, Topic};
 use domain::id::MediaId;
+use domain::language::LanguageCode;
 use jiff::civil::{Date, DateTime};
 
 pub use self::answer::{Plan, Post, Unreadable};
@@ -50,6 +53,8 @@ pub struct Week {
     pub today: Date,
     /// The persona's name, voice, audience and language.
     pub persona: Brief,
+    /// Set if the owner chose the posts' languages. Otherwise the material is read in the persona's.
+    pub material_language: Option<LanguageCode>,
     /// Its home page. May be empty.
     pub site: String,
     pub accounts: Vec<Account>,
@@ -86,6 +91,7 @@ impl Week {
             code,
             today,
             persona,
+            material_language: None,
             site: String::new(),
             accounts,
             sources: Vec::new(),
@@ -106,9 +112,9 @@ impl Week {
         }
     }
 
-    /// An ISO 639-1 code.
+    /// The material's, as an ISO 639-1 code.
     fn language(&self) -> Option<&str> {
-        self.persona.language.as_ref().map(|code| code.as_str())
+        self.material_language.or(self.persona.language).map(LanguageCode::as_str)
     }
 
     fn photo(&self, number: u32) -> Option<&Photo> {

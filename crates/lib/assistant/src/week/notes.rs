@@ -26,7 +26,11 @@ for each separate thing that it says, and give them as `items`, before `posts`. 
 - `kind`: `closure` (closed, or other hours), `offer`, `event`, `news` (anything else for customers), `review` (a customer's words) \
 or `instruction` (meant for you, never to be published).
 - `from` and `until`: its first and last day, as YYYY-MM-DD. Leave out one that the note doesn't give or imply. An instruction \
-without `until` holds from now on.
+without `until` holds from now on, and its \"this week\" lasts until the last slot.
+- `posts_per_week`: for an instruction that says how often to post, as a number. If its words have no number, copy those that say \
+it into `count_words`. Then write that many posts: leave out slots evenly, or add posts without a `slot`.
+- `languages`: for an instruction that names the posts' languages, the one or two that it asks for in all, each as {\"code\": \"es\", \
+\"name\": \"the owner's word for it\"}. With two, each `text` has the first and, after an empty line, the second.
 - `closed`: for a closure, every day on which the business is shut, from the day of typing on. Write a run of days as \
 \"2030-03-18/2030-03-22\". A day of reopening is open. For a lasting weekly closure give `weekly`, such as [\"MO\"], with `from`.
 - `ask`: only if a careful assistant would ring the owner before posting, because the days can be read in two ways or contradict \
@@ -40,13 +44,16 @@ const SHORT_REQUEST: &str = "\
 Split each note into `items`, one per separate thing, before `posts`. Each has `note` (its id), `words` (copied exactly), `kind` \
 (closure, offer, event, news, review, or instruction: meant for you, so follow it and never publish it), `from` and `until` \
 (YYYY-MM-DD, if given or implied), `closed` (each day shut; a run is \"2030-03-18/2030-03-22\") or `weekly` ([\"MO\"]). If the days \
-are ambiguous or contradict the material, add `ask` (a question) and up to three `choices` of days. A post may quote an item in \
+are ambiguous or contradict the material, add `ask` (a question) and up to three `choices` of days. An instruction may have \
+`posts_per_week` or `languages` ([{\"code\": \"es\", \"name\": \"the owner's word\"}]). A post may quote an item in \
 `support`, with its note's id as `source`.";
 
 const NO_SLOTS: &str = "\nThere is no free slot, so give only `items`.";
 const EXTRA_SLOTS: &str = "\nExtra slots, only for items that customers must know of sooner than any listed slot: ";
 const INSTRUCTIONS: &str =
     "Follow these as far as they concern the posts' number, topics and style. Publish nothing of them.";
+
+const APPLIED: &str = "; for the number of posts and their languages, go by the slots and the task above instead";
 
 /// A note that no writer has read.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -79,6 +86,11 @@ pub struct Answered {
     pub ask: String,
     /// As `closed`.
     pub choices: Vec<String>,
+    pub posts_per_week: Option<u8>,
+    /// The owner's words for that number.
+    pub count_words: String,
+    /// Each with its code, and the owner's word for it. That may be empty.
+    pub languages: Vec<(String, String)>,
 }
 
 fn entries(value: Option<&Value>) -> Vec<String> {
@@ -91,6 +103,14 @@ fn entries(value: Option<&Value>) -> Vec<String> {
         one => Vec::from_iter(one.map(entry)),
     };
     all.into_iter().filter(|entry| !entry.is_empty()).collect()
+}
+
+fn count(value: &Value) -> Option<u8> {
+    value.as_u64().map_or_else(|| value.as_str()?.trim().parse().ok(), |count| u8::try_from(count).ok())
+}
+
+fn language(value: &Value) -> (String, String) {
+    (plain(value.get("code").or(Some(value))), plain(value.get("name")))
 }
 
 impl Answered {
@@ -115,6 +135,9 @@ impl Answered {
             weekly: entries(fields.get("weekly")).into_iter().filter_map(weekday).collect(),
             ask: text("ask"),
             choices: entries(fields.get("choices")),
+            posts_per_week: fields.get("posts_per_week").and_then(count),
+            count_words: text("count_words"),
+            languages: fields.get("languages").and_then(Value::as_array).into_iter().flatten().map(language).collect(),
         };
         Some(item).filter(|item| !item.words.is_empty())
     }
@@ -183,7 +206,8 @@ impl Week {
             let from = instruction.days.from.map(|day| format!(", from {day}")).unwrap_or_default();
             let until = instruction.days.until.map(|day| format!(", until {day}")).unwrap_or_default();
             let words = shortened(&instruction.text, INSTRUCTION_MAX);
-            let line = format!("\n- {words} (typed on {}{from}{until})", instruction.written);
+            let applied = if instruction.sets.is_empty() { "" } else { APPLIED };
+            let line = format!("\n- {words} (typed on {}{from}{until}{applied})", instruction.written);
             if let Some(left) = room.checked_sub(length(&line)) {
                 room = left;
                 lines.push(line);
