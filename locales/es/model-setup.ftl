@@ -1,5 +1,3 @@
-title = Elige un modelo de IA
-lead = Solo hace falta una vez. No se envía nada hasta que elijas.
 change = Cambiar
 running = Ya está en este equipo
 running-hint = { $model } se ejecuta en { $server }. Tus textos se quedan en este equipo.
@@ -10,7 +8,6 @@ download-size = Descargar { $size }
 resume = Reanudar, faltan { $size }
 little-memory = Este equipo tiene poca memoria para él, así que puede ir lento.
 no-runtime = Instala primero Ollama o llama.cpp, que ejecuta el modelo.
-key = Pegar una clave de API
 key-hint = De OpenAI, Anthropic, Gemini, Mistral u OpenRouter.
 choose-provider = ¿De quién es esta clave?
 leaves = { $provider } recibe lo que necesita cada solicitud: tu texto o imagen, la voz y los datos de la identidad, y publicaciones o mensajes. Puede cobrarte por ello. La clave se guarda cifrada.

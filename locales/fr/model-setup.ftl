@@ -1,5 +1,3 @@
-title = Choisissez un modèle d’IA
-lead = Une seule fois suffit. Rien n’est envoyé avant votre choix.
 change = Changer
 running = Déjà sur cet ordinateur
 running-hint = { $model } fonctionne dans { $server }. Vos textes restent sur cet ordinateur.
@@ -10,7 +8,6 @@ download-size = Télécharger { $size }
 resume = Reprendre, encore { $size }
 little-memory = Cet ordinateur a peu de mémoire pour ce modèle, qui risque d’être lent.
 no-runtime = Installez d’abord Ollama ou llama.cpp, qui exécute le modèle.
-key = Coller une clé d’API
 key-hint = D’OpenAI, Anthropic, Gemini, Mistral ou OpenRouter.
 choose-provider = D’où vient cette clé ?
 leaves = { $provider } reçoit ce qu’une demande exige : votre texte ou image, le style et les faits du persona, et des posts ou messages. Cela peut être facturé. La clé est stockée chiffrée.

@@ -1,5 +1,3 @@
-title = Escolha um modelo de IA
-lead = Você só faz isso uma vez. Nada é enviado antes da sua escolha.
 change = Trocar
 running = Já está neste computador
 running-hint = { $model } roda no { $server }. Seus textos ficam neste computador.
@@ -10,7 +8,6 @@ download-size = Baixar { $size }
 resume = Retomar, faltam { $size }
 little-memory = Este computador tem pouca memória para ele, então pode ficar lento.
 no-runtime = Instale primeiro o Ollama ou o llama.cpp, que executa o modelo.
-key = Colar uma chave de API
 key-hint = Da OpenAI, Anthropic, Gemini, Mistral ou OpenRouter.
 choose-provider = De quem é esta chave?
 leaves = { $provider } recebe o que cada pedido exige: seu texto ou imagem, a voz e os fatos da persona, e posts ou mensagens. Isso pode ser cobrado. A chave é guardada criptografada.

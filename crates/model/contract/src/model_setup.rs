@@ -17,6 +17,9 @@ pub struct GetModelOptions {
 pub struct ModelOptions {
     /// Pass its `url` and `model` to `choose_model`.
     pub running: Option<RunningModel>,
+    /// The tokens of context that `running` has, if they are too few for a week.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub short_context: Option<u32>,
     /// Pass its `model.id` and `ollama` to `install_model`.
     pub download: Option<ModelDownload>,
 }

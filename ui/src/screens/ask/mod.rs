@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use contract::ApiError;
 use contract::ask::{AskAssistant, ClearAssistantChat, GetAssistantChat};
-use contract::models::{GetAssistant, ModelFault};
+use contract::models::ModelFault;
 use domain::id::PersonaId;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::platform::spawn_local;
@@ -17,7 +17,7 @@ use yew_router::prelude::use_route;
 
 use self::turn::Turn;
 use super::assistant::job::{cancel, follow, fresh_number};
-use super::assistant::{ModelSetup, destination, failure};
+use super::assistant::{Purpose, WriterFailure, failure, use_writer};
 use crate::backend::{call, use_query};
 use crate::components::{Button, Icon, IconButton, Look, TextArea, use_wide};
 use crate::frame::context::use_frame;
@@ -72,12 +72,6 @@ impl State {
         });
     }
 
-    /// The question waits in the chat, above the step that sets a model up.
-    fn wait_for_model(&self, question: String) {
-        self.asked_for.set(self.persona);
-        self.failed.set(Some((question, ModelFault::NotChosen.into())));
-    }
-
     fn stop(&self) {
         if let Some(running) = &*self.running {
             running.is_stopped.set(true);
@@ -112,8 +106,8 @@ struct PanelProps {
 fn Panel(props: &PanelProps) -> Html {
     let (texts, _, toaster) = use_frame();
     let (t, state) = (texts.ask, &props.state);
-    let (assistant, chat) = (use_query(GetAssistant {}).data, use_query(GetAssistantChat {}));
-    let model = assistant.as_ref().and_then(|assistant| assistant.model.as_ref());
+    let chat = use_query(GetAssistantChat {});
+    let writer = use_writer(Purpose::Connected, state.persona);
     let (field, log, is_running) = (use_node_ref(), use_node_ref(), state.running.is_some());
     let came_from = use_memo((), |()| platform::focused());
     use_effect_with((), |()| platform::focus_id(FIELD));
@@ -137,12 +131,17 @@ fn Panel(props: &PanelProps) -> Html {
             _ => platform::focus_id("screen"),
         });
     let send = {
-        let (state, field, lacks_model) = (state.clone(), field.clone(), assistant.is_some() && model.is_none());
+        let state = state.clone();
+        let field = field.clone();
+        let writer = writer.clone();
         Callback::from(move |()| {
             let question = field.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
             if !is_running && !question.trim().is_empty() {
-                state.typed.set(String::new());
-                if lacks_model { state.wait_for_model(question) } else { state.ask(question) }
+                let state = state.clone();
+                writer.with(Callback::from(move |_| {
+                    state.typed.set(String::new());
+                    state.ask(question.clone());
+                }));
             }
         })
     };
@@ -196,10 +195,11 @@ fn Panel(props: &PanelProps) -> Html {
             <div class="stack ask-foot">
                 <TextArea id={FIELD} node={field} rows={3} label={t.question()} placeholder={t.placeholder()} value={(*state.typed).clone()} {oninput} />
                 <div class="row">
-                    <p class="grow sm muted">{ model.map(|model| destination(model, texts)).unwrap_or_default() }</p>
+                    <p class="grow sm muted">{ writer.who.connected().map(|connected| connected.destination(texts)).unwrap_or_default() }</p>
                     <Button id="ask-send" look={if is_running { Look::Plain } else { Look::Go }} {onclick}>{ if is_running { texts.assistant.stop() } else { t.send() } }</Button>
                 </div>
             </div>
+            { writer.dialog }
         </aside>
     }
 }
@@ -216,17 +216,17 @@ fn Unanswered(props: &UnansweredProps) -> Html {
         (Some(running), _) => {
             (&running.question, html! { <p class="sm muted" role="status">{ texts.ask.working(*state.step) }</p> })
         }
-        (None, Some((question, error))) if error.model == Some(ModelFault::NotChosen) => {
-            let (state, waiting) = (state.clone(), question.clone());
-            (question, html! { <ModelSetup onready={Callback::from(move |()| state.ask(waiting.clone()))} /> })
-        }
         (None, Some((question, error))) => {
-            let (state, again) = (state.clone(), question.clone());
+            let asking = state.clone();
+            let again = question.clone();
+            let onretry = Callback::from(move |()| asking.ask(again.clone()));
             let status = html! {
-                <>
-                    if error.model == Some(ModelFault::Cancelled) { <p class="sm muted">{ texts.error(error) }</p> } else { { failure(error, texts) } }
-                    <div><Button id="ask-again" icon={Icon::Refresh} onclick={move |_: MouseEvent| state.ask(again.clone())}>{ texts.ask.again() }</Button></div>
-                </>
+                if error.model == Some(ModelFault::Cancelled) {
+                    <p class="sm muted">{ texts.error(error) }</p>
+                    <div><Button id="ask-again" icon={Icon::Refresh} onclick={onretry.reform(|_: MouseEvent| ())}>{ texts.ask.again() }</Button></div>
+                } else {
+                    <WriterFailure error={error.clone()} persona={state.persona} purpose={Purpose::Connected} retry_id="ask-again" {onretry} />
+                }
             };
             (question, status)
         }

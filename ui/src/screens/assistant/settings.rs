@@ -1,20 +1,23 @@
-//! Settings, "AI": the chosen model, its test and the monthly limit.
+//! Settings, "AI": who writes, the model's test and the monthly limit.
 
 use std::rc::Rc;
 
 use contract::ApiError;
-use contract::models::{Assistant, ChangeAssistant, ForgetModel, GetAssistant, ModelTested, ModelView};
+use contract::models::{Assistant, ChangeAssistant, ForgetModel, GetAssistant, ModelFault, ModelTested};
+use contract::program::OpenLink;
+use contract::writers::{ChangeWriter, OPENROUTER_KEYS_URL, SignOutWriter, Way, WriterSignedOut};
 use yew::prelude::*;
 
 use super::local::Advanced;
 use super::privacy::Privacy;
 use super::rating::{RunningTest, test_result};
-use super::setup::{ModelChoices, ModelSetup};
-use super::suggestion::destination;
+use super::sign_in::{SignIn, service_of};
 use super::text_models::TextModels;
+use super::who_writes::TryInSample;
+use super::writer::{Purpose, Who, usage_button, use_writer};
 use crate::backend::use_query;
-use crate::components::{Button, Field, Look, Notice, Skeleton, TextInput, view};
-use crate::frame::context::{use_frame, use_program};
+use crate::components::{Button, Field, Icon, Look, Notice, NoticeTone, Skeleton, Switch, TextInput, view};
+use crate::frame::context::{Undoable, use_frame, use_program};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -35,18 +38,14 @@ pub fn AiSettings() -> Html {
         html! {
             <>
                 if assistant.off_in_sample {
-                    <div class="setting"><ModelSetup /></div>
+                    <div class="setting"><TryInSample /></div>
                 } else {
                     if is_sample {
                         <div class="setting">
                             <Notice actions={html! { <Button onclick={stop.clone()}>{ t.stop_in_sample() }</Button> }}>{ t.shared_with_sample() }</Notice>
                         </div>
                     }
-                    if let Some(model) = assistant.model.clone() {
-                        <Chosen key={format!("{} {}", model.url, model.name)} model={model.clone()} assistant={assistant.clone()} />
-                    } else {
-                        <div class="setting"><ModelSetup /></div>
-                    }
+                    <Chosen assistant={assistant.clone()} />
                     <TextModels assistant={assistant.clone()} />
                     <crate::screens::video_editor::SpeechSettings />
                     <Limit assistant={assistant.clone()} />
@@ -58,18 +57,103 @@ pub fn AiSettings() -> Html {
     })
 }
 
+#[component]
+fn Chosen(props: &Props) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let t = texts.model_setup;
+    let writer = use_writer(Purpose::Text, None);
+    // in the sample, nobody expects "Turn off" to delete their real key
+    let can_forget = !use_program().sample;
+    let who = Who::chosen(&props.assistant);
+    let login = props.assistant.writer.as_ref().and_then(|chosen| Some((chosen, service_of(chosen.way)?)));
+    let (name, about) = match &who {
+        Who::Nobody => (t.title().to_owned(), t.nobody().to_owned()),
+        Who::Paste => (t.chat_writes().to_owned(), t.paste_sees().to_owned()),
+        Who::Connected(connected) => {
+            let account = login.and_then(|(login, _)| login.account.clone());
+            let model = Some(connected.model.name.clone()).filter(|model| model != connected.name());
+            let facts: Vec<String> = account.into_iter().chain(model).chain([connected.destination(texts)]).collect();
+            (t.writes(connected.name()), facts.join(" · "))
+        }
+    };
+    let dialog = writer.dialog.clone();
+    let change = move |_: MouseEvent| writer.change(Callback::noop());
+    let forget = {
+        let toaster = toaster.clone();
+        move |_: MouseEvent| toaster.run(ForgetModel {}, texts.assistant.turned_off())
+    };
+    let sign_out = {
+        let toaster = toaster.clone();
+        move |_: MouseEvent| {
+            let said = move |done: &WriterSignedOut| if done.revoked { t.signed_out() } else { t.signed_out_here() };
+            toaster.run_saying(SignOutWriter {}, move |done| said(done).to_owned());
+        }
+    };
+    let allow_retention = {
+        let toaster = toaster.clone();
+        Callback::from(move |on| {
+            let command = ChangeWriter { allow_retention: Some(on), ..ChangeWriter::default() };
+            toaster.run(command, texts.assistant.saved());
+        })
+    };
+    let usage = usage_button(&toaster);
+    let open_keys = move |_: MouseEvent| toaster.run_quietly(OpenLink { url: OPENROUTER_KEYS_URL.to_owned() });
+    html! {
+        <div class="setting stack">
+            <div class="row wrap">
+                <div class="grow"><p class="label assistant-name"><bdi>{ name }</bdi></p><p class="hint">{ about }</p></div>
+                <Button id="change-model" onclick={change}>{ if who == Who::Nobody { t.choose() } else { t.change() } }</Button>
+                if can_forget && login.is_some() {
+                    <Button id="sign-out-writer" look={Look::Quiet} onclick={sign_out}>{ t.sign_out() }</Button>
+                } else if can_forget && who != Who::Nobody {
+                    <Button id="forget-model" look={Look::Quiet} onclick={forget}>{ texts.assistant.turn_off() }</Button>
+                }
+            </div>
+            if let Some((login, service)) = login {
+                if login.login_ended {
+                    <Notice tone={NoticeTone::Warn}>{ texts.assistant.model_fault(ModelFault::LoginEnded) }</Notice>
+                    <div class="row"><SignIn id="writer-sign-in-again" {service} label={t.sign_in_again()} ondone={Callback::noop()} /></div>
+                }
+                <Background on={login.background} />
+                if login.way == Way::Openrouter {
+                    <Switch id="writer-retention" label={t.retention()} hint={t.retention_hint()} on={login.allow_retention} onchange={allow_retention} />
+                    <div><Button icon={Icon::Link} onclick={open_keys}>{ t.manage_keys() }</Button></div>
+                } else {
+                    <div>{ usage }</div>
+                }
+            }
+            if let Some(model) = &props.assistant.model { <Test key={format!("{} {}", model.url, model.name)} /> }
+            { dialog }
+        </div>
+    }
+}
+
+impl Undoable for WriterSignedOut {
+    fn undo(&self) -> Option<u64> {
+        None
+    }
+}
+
 #[derive(Properties, PartialEq)]
-struct ChosenProps {
-    model: ModelView,
-    assistant: Rc<Assistant>,
+pub struct BackgroundProps {
+    pub on: bool,
+}
+
+/// The consent that a sign-in needs before rules and timers may use it.
+#[component]
+pub fn Background(props: &BackgroundProps) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let t = texts.model_setup;
+    let onchange = Callback::from(move |on| {
+        toaster.run(ChangeWriter { background: Some(on), ..ChangeWriter::default() }, texts.assistant.saved());
+    });
+    html! { <Switch id="writer-background" label={t.background()} hint={t.background_hint()} on={props.on} {onchange} /> }
 }
 
 #[component]
-fn Chosen(props: &ChosenProps) -> Html {
-    let (texts, _, toaster) = use_frame();
+fn Test() -> Html {
+    let (texts, ..) = use_frame();
     let t = texts.assistant;
-    // in the sample, nobody expects "Turn off" to delete their real key
-    let can_forget = !use_program().sample;
     let testing = use_state_eq(|| false);
     let tested = use_state(|| None::<Result<ModelTested, ApiError>>);
     let toggle = {
@@ -86,21 +170,9 @@ fn Chosen(props: &ChosenProps) -> Html {
             testing.set(false);
         })
     };
-    let changing = use_state_eq(|| false);
-    let change = {
-        let changing = changing.clone();
-        move |_: MouseEvent| changing.set(!*changing)
-    };
-    let forget = move |_: MouseEvent| toaster.run(ForgetModel {}, t.turned_off());
     html! {
-        <div class="setting stack">
-            <div class="row wrap">
-                <div class="grow"><p class="label assistant-name"><bdi>{ &props.model.name }</bdi></p><p class="hint">{ destination(&props.model, texts) }</p></div>
-                <Button id="test-model" onclick={toggle}>{ if *testing { t.stop() } else { t.test() } }</Button>
-                <Button id="change-model" onclick={change}>{ if *changing { texts.frame.cancel() } else { texts.model_setup.change() } }</Button>
-                if can_forget { <Button id="forget-model" look={Look::Quiet} onclick={forget}>{ t.turn_off() }</Button> }
-            </div>
-            if *changing { <ModelChoices assistant={props.assistant.clone()} /> }
+        <div class="stack">
+            <div><Button id="test-model" onclick={toggle}>{ if *testing { t.stop() } else { t.test() } }</Button></div>
             if *testing { <RunningTest {ondone} /> }
             if let Some(result) = &*tested { { test_result(result, texts) } }
         </div>

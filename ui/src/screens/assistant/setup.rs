@@ -1,10 +1,10 @@
-//! One step to a model, shown where a request needs one.
+//! The ways to a model that need no sign-in: one on this computer, or an API key.
 
 use std::rc::Rc;
 
 use contract::Code;
 use contract::model_setup::{ConnectProvider, GetModelOptions, ModelDownload, RunningModel, provider_of_key};
-use contract::models::{Assistant, ChangeAssistant, ChooseModel, GetAssistant, InstallModel, ModelView};
+use contract::models::{Assistant, ChooseModel, InstallModel};
 use contract::vault::Secret;
 use gloo_events::EventListener;
 use yew::prelude::*;
@@ -12,90 +12,31 @@ use yew::prelude::*;
 use super::job;
 use super::local::{Installing, gigabytes};
 use super::suggestion::failure;
+use super::writer::Purpose;
 use crate::backend::{use_action, use_query};
-use crate::components::{Button, Glyph, Icon, Look, Notice, Select, Skeleton, TextInput};
-use crate::frame::context::use_frame;
-use crate::frame::persona::use_persona;
+use crate::components::{Button, Glyph, Icon, Look, Select, Skeleton, TextInput};
+use crate::i18n::use_texts;
 use crate::platform;
 
 #[derive(Properties, PartialEq)]
-pub struct Props {
-    /// Emitted as soon as there is a model, and at once if there already is one.
-    #[prop_or_default]
-    pub onready: Callback<()>,
-    /// The request is about an image.
-    #[prop_or_default]
-    pub vision: bool,
-    /// It is for planning a week, which takes a large model. So it has no heading, the key comes first, and the small
-    /// download is offered only if nothing else is allowed.
-    #[prop_or_default]
-    pub for_week: bool,
-    /// Only local models are allowed, whichever persona is chosen.
-    #[prop_or_default]
-    pub local_only: bool,
-    /// This model can't do what was asked, so it doesn't count.
-    #[prop_or_default]
-    pub unfit: Option<ModelView>,
-    /// Shown once there is a model.
-    #[prop_or_default]
-    pub children: Html,
-}
-
-/// Keep this mounted while a request waits, and run the request in `onready`.
-#[component]
-pub fn ModelSetup(props: &Props) -> Html {
-    let (texts, _, toaster) = use_frame();
-    let query = use_query(GetAssistant {});
-    let onready = props.onready.clone();
-    let is_ready = query.data.as_ref().is_some_and(|it| it.model.is_some() && it.model != props.unfit);
-    use_effect_with(is_ready, move |is_ready| {
-        if *is_ready {
-            onready.emit(());
-        }
-    });
-    match query.data {
-        None => query.error.map(|error| failure(&error, texts)).unwrap_or_default(),
-        Some(_) if is_ready => props.children.clone(),
-        Some(assistant) if assistant.off_in_sample => {
-            let t = texts.assistant;
-            let onclick = move |_: MouseEvent| {
-                toaster.run(ChangeAssistant { in_sample: Some(true), ..ChangeAssistant::default() }, t.on_in_sample());
-            };
-            let actions = html! { <Button id="try-assistant" {onclick}>{ t.try_in_sample() }</Button> };
-            html! { <Notice {actions}>{ t.sample() }</Notice> }
-        }
-        Some(assistant) => html! {
-            <div id="model-setup" class="model-setup" role="group" aria-label={texts.model_setup.title()}>
-                if !props.for_week {
-                    <div><p class="label">{ texts.model_setup.title() }</p>if props.unfit.is_none() { <p class="hint">{ texts.model_setup.lead() }</p> }</div>
-                }
-                <ModelChoices {assistant} vision={props.vision} for_week={props.for_week} local_only={props.local_only} />
-            </div>
-        },
-    }
-}
-
-#[derive(Properties, PartialEq)]
-pub struct ChoicesProps {
+pub struct LocalProps {
     pub assistant: Rc<Assistant>,
-    #[prop_or_default]
-    pub vision: bool,
-    /// As in [`Props`], like `local_only`.
-    #[prop_or_default]
-    pub for_week: bool,
-    #[prop_or_default]
-    pub local_only: bool,
+    pub purpose: Purpose,
+    pub is_local_only: bool,
+    pub onchosen: Callback<()>,
 }
 
-/// The three ways to a model.
+/// The model that runs on this computer, and one to download.
 #[component]
-pub fn ModelChoices(props: &ChoicesProps) -> Html {
+pub fn LocalModels(props: &LocalProps) -> Html {
+    let texts = use_texts();
     let assistant = &props.assistant;
-    let options = use_query(GetModelOptions { vision: props.vision });
+    let vision = props.purpose == Purpose::Image;
+    let options = use_query(GetModelOptions { vision });
     let search = options.retry.clone();
     let is_cached = options.data.is_some();
     // the user may have started Ollama since the last search, or left the window to do so
-    use_effect_with(props.vision, move |_| {
+    use_effect_with(vision, move |_| {
         if is_cached {
             search.emit(());
         }
@@ -108,27 +49,23 @@ pub fn ModelChoices(props: &ChoicesProps) -> Html {
             platform::scroll_near(&ways);
         }
     });
-    let persona = use_persona();
-    let is_local_only = props.local_only
-        || assistant.local_only
-        || persona.is_some_and(|id| assistant.local_only_personas.contains(&id));
-    if options.data.is_none() && options.error.is_none() {
-        return html! { <Skeleton rows=2 /> };
-    }
-    let (running, download) = options.data.map(|all| (all.running.clone(), all.download.clone())).unwrap_or_default();
+    let Some(options) = options.data else {
+        return options.error.map_or_else(|| html! { <Skeleton rows=2 /> }, |error| failure(&error, texts));
+    };
     let is_chosen = |url: &str, name: &str| assistant.model.as_ref().is_some_and(|it| it.url == url && it.name == name);
-    let running = running.filter(|running| !is_chosen(&running.url, &running.model));
-    let download = download.filter(|download| !is_chosen("", &download.model.name));
+    let running = options.running.clone().filter(|running| !is_chosen(&running.url, &running.model));
     let is_first = running.is_none();
-    let download = download.filter(|download| (download.can_run || is_first) && (is_local_only || !props.for_week));
-    let key = html! { if !is_local_only { <Key assistant={assistant.clone()} /> } };
-    let (first, last) = if props.for_week { (key, Html::default()) } else { (Html::default(), key) };
+    // no download is large enough for a week, so it is offered for one only if nothing else is allowed
+    let is_useful = props.is_local_only || props.purpose != Purpose::Week;
+    let download = options.download.clone().filter(|download| !is_chosen("", &download.model.name));
+    let download = download.filter(|download| is_useful && (download.can_run || is_first));
     html! {
-        <div class="model-ways" ref={node}>
-            { first }
-            if let Some(running) = running { <Running {running} /> }
-            if let Some(download) = download { <Download {download} {is_first} installing={assistant.installing} /> }
-            { last }
+        <div class="stack" ref={node}>
+            if is_first && download.is_none() { <p class="hint">{ texts.model_setup.none_running() }</p> }
+            if let Some(running) = running { <Running {running} short_context={options.short_context} onchosen={props.onchosen.clone()} /> }
+            if let Some(download) = download {
+                <Download {download} {is_first} installing={assistant.installing} onchosen={props.onchosen.clone()} />
+            }
         </div>
     }
 }
@@ -145,19 +82,22 @@ fn way(icon: Icon, title: &str, body: Html) -> Html {
 #[derive(Properties, PartialEq)]
 struct RunningProps {
     running: RunningModel,
+    short_context: Option<u32>,
+    onchosen: Callback<()>,
 }
 
 #[component]
 fn Running(props: &RunningProps) -> Html {
-    let (texts, _, toaster) = use_frame();
+    let texts = use_texts();
     let (t, action) = (texts.model_setup, use_action());
     let RunningModel { server, url, model } = &props.running;
     let onclick = {
         let (action, command) =
             (action.clone(), ChooseModel { url: url.clone(), model: model.clone(), ..ChooseModel::default() });
+        let onchosen = props.onchosen.clone();
         move |_: MouseEvent| {
-            let toaster = toaster.clone();
-            action.run(command.clone(), move |model| toaster.say(texts.assistant.chosen(&model.name)));
+            let onchosen = onchosen.clone();
+            action.run(command.clone(), move |_| onchosen.emit(()));
         }
     };
     // llama-server lists a model by its path
@@ -165,6 +105,7 @@ fn Running(props: &RunningProps) -> Html {
     let body = html! {
         <>
             <p class="hint">{ t.running_hint(name, server) }</p>
+            if let Some(tokens) = props.short_context { <p id="short-context" class="hint warn">{ t.short_context(tokens) }</p> }
             if let Some(error) = action.error() { { failure(error, texts) } }
             <Button id="use-running-model" look={Look::Go} busy={action.is_busy()} {onclick}>{ t.use_running() }</Button>
         </>
@@ -178,19 +119,21 @@ struct DownloadProps {
     installing: bool,
     /// No model is running, so this is the way to recommend.
     is_first: bool,
+    onchosen: Callback<()>,
 }
 
 #[component]
 fn Download(props: &DownloadProps) -> Html {
-    let (texts, _, toaster) = use_frame();
+    let texts = use_texts();
     let (t, action) = (texts.model_setup, use_action());
     let ModelDownload { model, fits_memory, ollama, can_run } = &props.download;
     let onclick = {
         let command = InstallModel { model: model.id.clone(), ollama: ollama.clone(), ..InstallModel::default() };
         let action = action.clone();
+        let onchosen = props.onchosen.clone();
         move |_: MouseEvent| {
-            let toaster = toaster.clone();
-            action.run(command.clone(), move |model| toaster.say(texts.assistant.chosen(&model.name)));
+            let onchosen = onchosen.clone();
+            action.run(command.clone(), move |_| onchosen.emit(()));
         }
     };
     let label = match (model.installed, model.downloaded_bytes) {
@@ -217,13 +160,14 @@ fn Download(props: &DownloadProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct KeyProps {
-    assistant: Rc<Assistant>,
+pub struct KeyProps {
+    pub assistant: Rc<Assistant>,
+    pub onchosen: Callback<()>,
 }
 
 #[component]
-fn Key(props: &KeyProps) -> Html {
-    let (texts, _, toaster) = use_frame();
+pub fn Key(props: &KeyProps) -> Html {
+    let texts = use_texts();
     let (t, action) = (texts.model_setup, use_action());
     let (key, picked) = (use_state_eq(String::new), use_state_eq(AttrValue::default));
     let job = *use_state(job::fresh_number);
@@ -237,9 +181,11 @@ fn Key(props: &KeyProps) -> Html {
             job: Some(job),
         });
         let action = action.clone();
+        let onchosen = props.onchosen.clone();
         Callback::from(move |()| {
-            let (Some(command), toaster) = (command.clone(), toaster.clone()) else { return };
-            action.run(command, move |model| toaster.say(texts.assistant.chosen(&model.name)));
+            let Some(command) = command.clone() else { return };
+            let onchosen = onchosen.clone();
+            action.run(command, move |_| onchosen.emit(()));
         })
     };
     let oninput = {
@@ -253,7 +199,7 @@ fn Key(props: &KeyProps) -> Html {
     let names = presets.iter().map(|preset| (AttrValue::from(preset.name.clone()), preset.name.clone().into()));
     let options: Vec<(AttrValue, AttrValue)> =
         std::iter::once((AttrValue::default(), t.choose_provider().into())).chain(names).collect();
-    let body = html! {
+    html! {
         <>
             <p class="hint" aria-live="polite">{ provider.map_or_else(|| t.key_hint().to_owned(), |preset| t.leaves(&preset.name)) }</p>
             <TextInput id="model-key" kind="password" label={texts.assistant.key()} placeholder={texts.assistant.key()}
@@ -269,6 +215,5 @@ fn Key(props: &KeyProps) -> Html {
                 </div>
             }
         </>
-    };
-    way(Icon::Key, t.key(), body)
+    }
 }

@@ -21,6 +21,8 @@ pub fn verdict(suggestion: &Suggestion, texts: &'static Texts) -> Html {
     let warnings = suggestion.warnings.iter().filter(|_| is_usable(suggestion)).map(|warning| t.warning(warning));
     let heading = match (suggestion.ok, is_usable(suggestion)) {
         (true, _) => t.warned(),
+        (false, true) if suggestion.attempts == 1 => t.failed_once(),
+        (false, false) if suggestion.attempts == 1 => t.refused_once(),
         (false, true) => t.failed(),
         (false, false) => t.refused(),
     };

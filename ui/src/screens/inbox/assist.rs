@@ -4,16 +4,17 @@ use std::rc::Rc;
 
 use contract::ApiError;
 use contract::assistant::Suggestions;
-use contract::models::GetAssistant;
 use contract::replies::DraftReply;
 use domain::id::ConversationId;
 use yew::prelude::*;
 
 use super::{clicked, setter};
-use crate::backend::use_query;
 use crate::components::{Button, Dialog, Field, Look, Notice, TextInput};
+use crate::frame::persona::use_persona;
 use crate::i18n::use_texts;
-use crate::screens::assistant::{ModelRequest, ModelSetup, Streaming, destination, failure, is_usable, verdict};
+use crate::screens::assistant::{
+    ChatPaste, ModelRequest, Purpose, Streaming, Who, WriterFailure, is_usable, use_writer, verdict,
+};
 
 impl ModelRequest for DraftReply {
     fn with_job(&self, job: u32) -> Self {
@@ -32,18 +33,17 @@ pub struct Props {
 
 enum Stage {
     Idle,
-    /// Writes as soon as a model is set up.
-    Waiting,
     Writing(Rc<DraftReply>),
-    Finished(Result<Suggestions, ApiError>),
+    Pasting { request: Rc<DraftReply>, copies_at_once: bool },
+    Finished(Result<Rc<Suggestions>, ApiError>),
 }
 
 #[component]
 pub fn Assist(props: &Props) -> Html {
     let texts = use_texts();
     let t = &texts.inbox_reply;
-    let assistant = use_query(GetAssistant {}).data;
-    let model = assistant.as_ref().and_then(|assistant| assistant.model.as_ref());
+    let persona = use_persona();
+    let writer = use_writer(Purpose::Text, persona);
     let instruction = use_state_eq(String::new);
     let stage = use_state(|| Stage::Idle);
     let request = Rc::new(DraftReply {
@@ -52,9 +52,15 @@ pub fn Assist(props: &Props) -> Html {
         job: None,
         answer: None,
     });
-    let has_model = model.is_some();
-    let write =
-        setter(&stage).reform(move |()| if has_model { Stage::Writing(request.clone()) } else { Stage::Waiting });
+    let write = {
+        let request = request.clone();
+        let begin = setter(&stage).reform(move |who| match who {
+            Who::Paste => Stage::Pasting { request: request.clone(), copies_at_once: false },
+            Who::Connected(_) | Who::Nobody => Stage::Writing(request.clone()),
+        });
+        let writer = writer.clone();
+        Callback::from(move |()| writer.with(begin.clone()))
+    };
     let suggestions = |found: &Suggestions| -> Html {
         let cards = found.suggestions.iter().map(|suggestion| {
             let (onaccept, accepted) = (props.onaccept.clone(), (suggestion.text.clone(), found.model.clone()));
@@ -71,24 +77,33 @@ pub fn Assist(props: &Props) -> Html {
     };
     let result = match &*stage {
         Stage::Idle => Html::default(),
-        Stage::Waiting => html! { <ModelSetup onready={write.clone()} /> },
+        Stage::Pasting { request, copies_at_once } => {
+            let ondone = setter(&stage).reform(|found| Stage::Finished(Ok(found)));
+            html! { <ChatPaste<DraftReply> request={request.clone()} {ondone} copies_at_once={*copies_at_once} /> }
+        }
         Stage::Writing(request) => {
-            html! { <Streaming<DraftReply> request={request.clone()} ondone={setter(&stage).reform(Stage::Finished)} /> }
+            let ondone = setter(&stage).reform(|done: Result<Suggestions, _>| Stage::Finished(done.map(Rc::new)));
+            html! { <Streaming<DraftReply> request={request.clone()} {ondone} /> }
         }
         Stage::Finished(Ok(found)) => suggestions(found),
-        Stage::Finished(Err(error)) => failure(error, texts),
+        Stage::Finished(Err(error)) => {
+            let oncopy =
+                setter(&stage).reform(move |()| Stage::Pasting { request: request.clone(), copies_at_once: true });
+            html! { <WriterFailure error={error.clone()} {persona} onretry={write.clone()} {oncopy} /> }
+        }
     };
     html! {
-        <Dialog open={assistant.is_some()} title={t.assist()} onclose={props.onclose.clone()}>
+        <Dialog open={writer.is_loaded} title={t.assist()} onclose={props.onclose.clone()}>
             <div class="stack">
                 if let Some(notice) = &props.notice { <Notice>{ notice }</Notice> }
-                <Field id="inbox-instruction" label={t.instruction()} hint={model.map(|model| destination(model, texts)).unwrap_or_default()} optional=true>
+                <Field id="inbox-instruction" label={t.instruction()} hint={writer.who.connected().map(|connected| connected.destination(texts)).unwrap_or_default()} optional=true>
                     <div class="row">
                         <TextInput id="inbox-instruction" class="grow" value={(*instruction).clone()} oninput={setter(&instruction)} onenter={write.clone()} autofocus=true />
                         <Button busy={matches!(*stage, Stage::Writing(_))} onclick={clicked(&write)}>{ t.write_draft() }</Button>
                     </div>
                 </Field>
                 { result }
+                { writer.dialog.clone() }
             </div>
         </Dialog>
     }

@@ -1,5 +1,7 @@
 //! The dialog that exports a report and saves its settings as a preset.
 
+use std::rc::Rc;
+
 use contract::reports::{
     DeleteReportPreset, ExportReport, ExportedReport, ListReportPresets, OpenReport, ReportFormat, ReportPresetSaved,
     SaveReportAs, SaveReportPreset,
@@ -19,6 +21,7 @@ use crate::components::{
 use crate::frame::context::{Undoable, use_frame};
 use crate::i18n::problem;
 use crate::platform;
+use crate::screens::assistant::{ChatPaste, Purpose, Who, WriterFailure, use_writer};
 use crate::state::browser::is_in_browser;
 
 const FORMATS: [(ReportFormat, &str); 3] =
@@ -28,6 +31,12 @@ impl Undoable for ReportPresetSaved {
     fn undo(&self) -> Option<u64> {
         self.undo
     }
+}
+
+/// The summary comes from a chat.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct Pasting {
+    copies_at_once: bool,
 }
 
 #[derive(Properties, PartialEq)]
@@ -49,7 +58,9 @@ pub fn ReportDialog(props: &Props) -> Html {
     let chosen = use_state_eq(|| None::<DocumentId>);
     let format = use_state_eq(ReportFormat::default);
     let (action, tried) = (use_action(), use_state_eq(|| false));
-    let done = use_state_eq(|| None::<ExportedReport>);
+    let done = use_state_eq(|| None::<Rc<ExportedReport>>);
+    let writer = use_writer(Purpose::Text, form.settings.persona);
+    let pasting = use_state_eq(|| None::<Pasting>);
     let preset = presets.iter().find(|preset| Some(preset.id) == *chosen);
 
     let on_preset = {
@@ -82,30 +93,58 @@ pub fn ReportDialog(props: &Props) -> Html {
         let (toaster, preset, said) = (toaster.clone(), preset.id, t.deleted(&preset.text.name));
         Callback::from(move |_: MouseEvent| toaster.run(DeleteReportPreset { preset }, said.clone()))
     });
+    let (from, to) = form.days.unzip();
+    let request =
+        ExportReport { format: *format, settings: Some(form.settings.clone()), from, to, ..ExportReport::default() };
+    let paste = pasting.setter().to_callback();
+    let show = {
+        let paste = paste.clone();
+        done.setter().to_callback().reform(move |report: Rc<ExportedReport>| {
+            paste.emit(None);
+            platform::focus_when_drawn(if is_in_browser() { "report-done" } else { "report-open" });
+            Some(report)
+        })
+    };
     let export = {
-        let (action, done, toaster) = (action.clone(), done.setter(), toaster.clone());
-        let (from, to) = form.days.unzip();
-        let request = ExportReport {
-            format: *format,
-            settings: Some(form.settings.clone()),
-            from,
-            to,
-            ..ExportReport::default()
-        };
-        Callback::from(move |_: MouseEvent| {
-            let (done, toaster, request) = (done.clone(), toaster.clone(), request.clone());
+        let action = action.clone();
+        let show = show.clone();
+        let toaster = toaster.clone();
+        let request = request.clone();
+        Callback::from(move |()| {
+            let show = show.clone();
+            let toaster = toaster.clone();
+            let request = request.clone();
             action.spawn(async move {
                 match call(request).await {
-                    Ok(report) => {
-                        done.set(Some(report));
-                        platform::focus_when_drawn(if is_in_browser() { "report-done" } else { "report-open" });
-                    }
+                    Ok(report) => show.emit(Rc::new(report)),
                     Err(error) => toaster.fail(&error),
                 }
             });
         })
     };
+    let go = if form.settings.summary && *format == ReportFormat::Pdf {
+        let export = export.clone();
+        let paste = paste.clone();
+        let begin = Callback::from(move |who| match who {
+            Who::Paste => paste.emit(Some(Pasting { copies_at_once: false })),
+            Who::Connected(_) | Who::Nobody => export.emit(()),
+        });
+        let writer = writer.clone();
+        Callback::from(move |_: MouseEvent| writer.with(begin.clone()))
+    } else {
+        export.reform(|_: MouseEvent| ())
+    };
     let close = props.onclose.reform(|_: MouseEvent| ());
+
+    if let Some(Pasting { copies_at_once }) = *pasting {
+        let footer =
+            html! { <Button look={Look::Quiet} onclick={paste.reform(|_: MouseEvent| None)}>{ t.back() }</Button> };
+        return html! {
+            <Dialog open=true title={t.title()} wide=true sticky=true onclose={props.onclose.clone()} {footer}>
+                <ChatPaste<ExportReport> request={Rc::new(request)} ondone={show} {copies_at_once} />
+            </Dialog>
+        };
+    }
 
     if let Some(report) = &*done {
         let (path, done) = (report.path.clone(), done.setter());
@@ -142,6 +181,9 @@ pub fn ReportDialog(props: &Props) -> Html {
                     <p id="report-path" class="sm files-path">{ &report.path }</p>
                     { for report.warnings.iter().map(|warning| html! { <Notice tone={NoticeTone::Warn}><p>{ warning }</p></Notice> }) }
                 </div>
+                if let Some(error) = report.summary_error.clone() {
+                    <WriterFailure {error} persona={form.settings.persona} onretry={export} oncopy={paste.reform(|()| Some(Pasting { copies_at_once: true }))} />
+                }
             </Dialog>
         };
     }
@@ -170,7 +212,7 @@ pub fn ReportDialog(props: &Props) -> Html {
     let footer = html! {
         <>
             <Button onclick={close}>{ texts.frame.cancel() }</Button>
-            <Button id="report-go" look={Look::Go} icon={Icon::Download} busy={action.is_busy()} onclick={export}>{ t.go(format_name) }</Button>
+            <Button id="report-go" look={Look::Go} icon={Icon::Download} busy={action.is_busy()} onclick={go}>{ t.go(format_name) }</Button>
         </>
     };
     html! {
@@ -197,6 +239,7 @@ pub fn ReportDialog(props: &Props) -> Html {
                 </div>
                 if *format == ReportFormat::Pdf { <ReportPages form={(*form).clone()} /> }
             </div>
+            { writer.dialog }
         </Dialog>
     }
 }

@@ -5,7 +5,8 @@ mod aside;
 mod folder;
 mod group;
 
-use contract::models::GetAssistant;
+use std::rc::Rc;
+
 use contract::personas::ListPersonas;
 use contract::photo_groups::{AsideReason, GetPhotoFolder, ListPhotoGroups, PhotoProblem, SuggestPhotoLine};
 use contract::reels::GetReel;
@@ -25,6 +26,7 @@ use crate::frame::persona::use_persona;
 use crate::i18n::{Texts, use_texts};
 use crate::platform;
 use crate::screens::assistant::job::use_job;
+use crate::screens::assistant::{ChatPaste, Purpose, Who, WriterFailure, use_writer};
 use crate::screens::reels::ReelDialog;
 
 /// Groups that are shown at first, and with each "Show older photos".
@@ -143,7 +145,7 @@ pub fn Photos(&Props { persona }: &Props) -> Html {
         let more = count.clone();
         html! {
             <>
-                <Suggest groups={bare} />
+                <Suggest {persona} groups={bare} />
                 if !shown.is_empty() { <div>{ for rows }</div> }
                 if groups.len() > shown.len() {
                     <Button look={Look::Quiet} onclick={move |_: MouseEvent| more.set(*more + PAGE)}>{ texts.photos.more() }</Button>
@@ -163,39 +165,70 @@ pub fn Photos(&Props { persona }: &Props) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct SuggestProps {
+    persona: PersonaId,
     groups: Vec<DocumentId>,
 }
 
-/// Asks the model about one group after another. It takes a click, because the model may be a paid one elsewhere.
+#[derive(Clone, PartialEq)]
+enum Way {
+    Model,
+    Paste { copies_at_once: bool },
+    Failed(ApiError),
+}
+
+/// Asks the writer about one group after another. It takes a click, because the model may be a paid one elsewhere.
 #[component]
 fn Suggest(props: &SuggestProps) -> Html {
     let texts = use_texts();
-    let assistant = use_query(GetAssistant {});
+    let persona = Some(props.persona);
+    let writer = use_writer(Purpose::Image, persona);
     let queue = use_state_eq(Vec::<DocumentId>::new);
-    let error = use_state_eq(|| None::<ApiError>);
-    let ask_for = |groups: Vec<DocumentId>| {
-        let (queue, error) = (queue.setter(), error.setter());
-        Callback::from(move |failure: Option<ApiError>| {
-            queue.set(if failure.is_some() { Vec::new() } else { groups.clone() });
-            error.set(failure);
-        })
+    let way = use_state_eq(|| Way::Model);
+    let set_queue = queue.setter().to_callback();
+    let set_way = way.setter().to_callback();
+    let dialog = writer.dialog.clone();
+    let Some((&group, rest)) = queue.split_first() else {
+        let groups = props.groups.clone();
+        let begin = Callback::from(move |who| {
+            set_way.emit(if who == Who::Paste { Way::Paste { copies_at_once: false } } else { Way::Model });
+            set_queue.emit(groups.clone());
+        });
+        return html! {
+            <>
+                if !props.groups.is_empty() {
+                    <div class="row">
+                        <Button id="suggest-lines" icon={Icon::Sparkle} onclick={move |_: MouseEvent| writer.with(begin.clone())}>{ texts.photos.suggest() }</Button>
+                        <span class="sm muted">{ texts.photos.suggest_hint() }</span>
+                    </div>
+                }
+                { dialog }
+            </>
+        };
     };
-    let has_model = assistant.data.is_some_and(|assistant| assistant.model.is_some());
+    let rest = rest.to_vec();
+    let next = set_queue.reform(move |()| rest.clone());
+    let step = match (*way).clone() {
+        Way::Model => {
+            let ondone = Callback::from(move |error: Option<ApiError>| match error {
+                Some(error) => set_way.emit(Way::Failed(error)),
+                None => next.emit(()),
+            });
+            html! { <Asking {group} {ondone} /> }
+        }
+        Way::Paste { copies_at_once } => {
+            let request = Rc::new(SuggestPhotoLine { group, job: None, answer: None });
+            html! { <ChatPaste<SuggestPhotoLine> key={group.to_string()} {request} ondone={next.reform(drop)} {copies_at_once} /> }
+        }
+        Way::Failed(error) => {
+            let oncopy = set_way.reform(|()| Way::Paste { copies_at_once: true });
+            html! { <WriterFailure {error} {persona} purpose={Purpose::Image} onretry={set_way.reform(|()| Way::Model)} {oncopy} /> }
+        }
+    };
     html! {
-        <>
-            if let Some((group, rest)) = queue.split_first() {
-                <div class="row">
-                    <Asking group={*group} ondone={ask_for(rest.to_vec())} />
-                    <Button look={Look::Quiet} onclick={ask_for(Vec::new()).reform(|_: MouseEvent| None)}>{ texts.frame.cancel() }</Button>
-                </div>
-            } else if has_model && !props.groups.is_empty() {
-                <div class="row">
-                    <Button icon={Icon::Sparkle} onclick={ask_for(props.groups.clone()).reform(|_: MouseEvent| None)}>{ texts.photos.suggest() }</Button>
-                    <span class="sm muted">{ texts.photos.suggest_hint() }</span>
-                </div>
-            }
-            { error_notice(texts, error.as_ref()) }
-        </>
+        <div class="row">
+            <div class="grow">{ step }</div>
+            <Button look={Look::Quiet} onclick={set_queue.reform(|_: MouseEvent| Vec::new())}>{ texts.frame.cancel() }</Button>
+        </div>
     }
 }
 

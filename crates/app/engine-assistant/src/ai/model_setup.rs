@@ -13,6 +13,8 @@ use super::{State, bad_request, choose, config, failure, install};
 
 /// What a running model needs besides its files, for its context and buffers.
 const WORKING_BYTES: u64 = 1_000_000_000;
+/// Tokens that even a short week's request and its answer take.
+const WEEK_CONTEXT: u32 = 8_000;
 /// Words in the names of the providers' fast and cheap models, which are good enough for posts.
 const SMALL_MODELS: [&str; 5] = ["mini", "flash", "haiku", "small", "luna"];
 
@@ -33,7 +35,12 @@ async fn get_model_options(call: &Call, command: GetModelOptions) -> Result<Mode
         ollama: ollama.map(|server| server.url.clone()).unwrap_or_default(),
         model,
     });
-    Ok(ModelOptions { running: best_running(&servers), download })
+    let running = best_running(&servers);
+    let context = match &running {
+        Some(running) => config::endpoint(engine, &running.url)?.context_tokens(&running.model).await,
+        None => None,
+    };
+    Ok(ModelOptions { running, short_context: context.filter(|tokens| *tokens < WEEK_CONTEXT), download })
 }
 
 fn best_running(servers: &[ModelServer]) -> Option<RunningModel> {

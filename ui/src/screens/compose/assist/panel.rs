@@ -5,7 +5,6 @@ use std::rc::Rc;
 use contract::ApiError;
 use contract::assistant::{PreviewPrompt, Source, SuggestText, Suggestions, Task};
 use contract::campaigns::ListCampaigns;
-use contract::models::{GetAssistant, ModelFault, ModelView};
 use contract::snippets::ListSnippets;
 use domain::snippet::Snippet;
 use yew::platform::spawn_local;
@@ -19,7 +18,9 @@ use crate::backend::{call, use_query};
 use crate::components::{Button, Glyph, Icon, IconButton, Look, Notice, NoticeTone};
 use crate::i18n::{AssistantTexts, use_texts};
 use crate::platform;
-use crate::screens::assistant::{ModelSetup, Streaming, destination, failure};
+use crate::screens::assistant::{
+    ChatPaste, Purpose, Streaming, Who, WriterControl, WriterFailure, failure, use_writer,
+};
 
 const ID: &str = "assistant";
 
@@ -36,14 +37,11 @@ pub struct Opening {
 enum Stage {
     Idle,
     Lacking(&'static str),
-    /// Runs as soon as a model is set up.
-    Waiting,
-    /// This model can't see the image. Runs as soon as another one is set up.
-    NoVision(Option<ModelView>),
-    Prompt(String),
+    Prompt(Result<String, ApiError>),
     Running(Asked),
+    Pasting { asked: Asked, copies_at_once: bool },
     Done(Asked, Rc<Suggestions>),
-    Failed(ApiError),
+    Failed(Asked, ApiError),
 }
 
 #[derive(Properties, PartialEq)]
@@ -58,12 +56,13 @@ pub fn Panel(props: &Props) -> Html {
     let texts = use_texts();
     let t = &texts.assistant;
     let subject = &props.subject;
-    let assistant = use_query(GetAssistant {}).data;
     let snippets = use_query(ListSnippets {}).data.unwrap_or_default();
     let campaigns = use_query(ListCampaigns {}).data.unwrap_or_default();
     let wishes = use_state_eq(|| first_wishes(subject, texts.language));
     let stage = use_state_eq(|| Stage::Idle);
-    let model = assistant.as_ref().and_then(|assistant| assistant.model.clone());
+    let persona = subject.sheet.pipeline().draft().persona;
+    let purpose = if wishes.task == Task::AltText { Purpose::Image } else { Purpose::Text };
+    let writer = use_writer(purpose, persona);
     let ask = {
         let subject = subject.clone();
         Rc::new(move |wishes: &Wishes| {
@@ -77,20 +76,24 @@ pub fn Panel(props: &Props) -> Html {
         })
     };
     let run = {
-        let (ask, stage, has_model) = (ask.clone(), stage.setter(), model.is_some());
+        let ask = ask.clone();
+        let stage = stage.setter();
+        let writer = writer.clone();
         Callback::from(move |wishes: Wishes| {
             let asked = ask(&wishes);
-            stage.set(match lacks(&asked.request, t) {
-                Some(what) => Stage::Lacking(what),
-                None if has_model => Stage::Running(asked),
-                None => Stage::Waiting,
-            });
             platform::after_frame(reveal);
+            if let Some(what) = lacks(&asked.request, t) {
+                return stage.set(Stage::Lacking(what));
+            }
+            writer.with(stage.to_callback().reform(move |who| match who {
+                Who::Paste => Stage::Pasting { asked: asked.clone(), copies_at_once: false },
+                Who::Connected(_) | Who::Nobody => Stage::Running(asked.clone()),
+            }));
         })
     };
     {
         let (wishes, run) = (wishes.clone(), run.clone());
-        use_effect_with((props.opening.clone(), assistant.is_some()), move |(opening, is_loaded)| {
+        use_effect_with((props.opening.clone(), writer.is_loaded), move |(opening, is_loaded)| {
             let material = opening.source.clone().or_else(|| wishes.material.clone());
             let next = Wishes { task: opening.task.unwrap_or(wishes.task), material, ..(*wishes).clone() };
             wishes.set(next.clone());
@@ -131,9 +134,7 @@ pub fn Panel(props: &Props) -> Html {
                 return stage.set(Stage::Idle);
             }
             let (request, stage) = (SuggestText::clone(&ask(&wishes).request), stage.setter());
-            spawn_local(async move {
-                stage.set(call(PreviewPrompt { request }).await.map_or_else(Stage::Failed, Stage::Prompt))
-            });
+            spawn_local(async move { stage.set(Stage::Prompt(call(PreviewPrompt { request }).await)) });
         }
     };
     let onchange = {
@@ -142,26 +143,33 @@ pub fn Panel(props: &Props) -> Html {
     };
     let outcome = match (*stage).clone() {
         Stage::Idle => Html::default(),
-        Stage::Waiting => html! { <ModelSetup onready={onrun.clone()} vision={wishes.task == Task::AltText} /> },
-        Stage::NoVision(unfit) => html! {
-            <>
-                <Notice tone={NoticeTone::Warn}>{ t.fault_no_vision() }</Notice>
-                <ModelSetup onready={onrun.clone()} vision=true {unfit} />
-            </>
-        },
         Stage::Lacking(what) => html! { <Notice tone={NoticeTone::Warn}>{ what }</Notice> },
-        Stage::Prompt(prompt) => html! { <pre class="assistant-prompt">{ prompt }</pre> },
-        Stage::Failed(error) => failure(&error, texts),
+        Stage::Prompt(Ok(prompt)) => html! { <pre class="assistant-prompt">{ prompt }</pre> },
+        Stage::Prompt(Err(error)) => failure(&error, texts),
+        Stage::Failed(asked, error) => {
+            let oncopy = stage.setter().to_callback();
+            let oncopy = oncopy.reform(move |()| Stage::Pasting { asked: asked.clone(), copies_at_once: true });
+            html! { <WriterFailure {error} {persona} {purpose} onretry={onrun.clone()} {oncopy} /> }
+        }
+        Stage::Pasting { asked, copies_at_once } => {
+            let request = asked.request.clone();
+            let ondone = stage.setter().to_callback().reform(move |result| {
+                platform::focus_id(INSTRUCTION);
+                platform::after_frame(reveal);
+                Stage::Done(asked.clone(), result)
+            });
+            html! { <ChatPaste<SuggestText> {request} {ondone} {copies_at_once} /> }
+        }
         Stage::Done(asked, result) => {
             html! { <Results subject={subject.clone()} {asked} {result} onfinished={props.onclose.clone()} /> }
         }
         Stage::Running(asked) => {
-            let (request, stage, model) = (asked.request.clone(), stage.setter(), model.clone());
+            let request = asked.request.clone();
+            let stage = stage.setter();
             let ondone = Callback::from(move |done: Result<Suggestions, ApiError>| {
                 stage.set(match done {
                     Ok(result) => Stage::Done(asked.clone(), Rc::new(result)),
-                    Err(error) if error.model == Some(ModelFault::NoVision) => Stage::NoVision(model.clone()),
-                    Err(error) => Stage::Failed(error),
+                    Err(error) => Stage::Failed(asked.clone(), error),
                 });
                 platform::after_frame(reveal);
             });
@@ -175,15 +183,17 @@ pub fn Panel(props: &Props) -> Html {
         <section id={ID} class="card stack assistant-panel" aria-label={t.assistant()} {onkeydown}>
             <div class="row">
                 <Glyph icon={Icon::Sparkle} /><h2>{ t.assistant() }</h2>
-                <span class="grow cut sm muted">if let Some(model) = &model { <bdi>{ &model.name }</bdi>{ " · " }{ destination(model, texts) } }</span>
+                <span class="grow cut sm muted">{ writer.who.connected().map(|connected| connected.destination(texts)).unwrap_or_default() }</span>
+                <WriterControl id="assistant-writer" {purpose} {persona} />
                 <IconButton icon={Icon::Cross} label={t.close()} onclick={props.onclose.reform(|_: MouseEvent| ())} />
             </div>
             <Form wishes={(*wishes).clone()} images={image_count} {onchange} {onrun} />
             <div class="row">
-                <Button id="assistant-run" {look} disabled={assistant.is_none()} onclick={action.reform(|_: MouseEvent| ())}>{ label }</Button>
+                <Button id="assistant-run" {look} disabled={!writer.is_loaded} onclick={action.reform(|_: MouseEvent| ())}>{ label }</Button>
                 <Button id="assistant-preview" look={Look::Quiet} icon={Icon::Eye} disabled={is_running} onclick={preview}>{ t.show_prompt() }</Button>
             </div>
             { outcome }
+            { writer.dialog }
         </section>
     }
 }
