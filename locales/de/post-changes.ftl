@@ -21,7 +21,6 @@ from-colleague = Aus dem Team
 remove = Wunsch „{ $wish }“ entfernen
 removed = Wunsch entfernt.
 declined = Nicht geändert: { $reason }
-copy-for-chat = Für einen Chat kopieren
 offered = Eine neue Fassung ist fertig
 compare = Vergleichen
 old = Jetzt

@@ -27,7 +27,6 @@ remove = Remove the wish “{ $wish }”
 removed = Wish removed.
 # $reason (String)
 declined = Not changed: { $reason }
-copy-for-chat = Copy for a chat
 offered = A new version is ready
 compare = Compare
 old = Now

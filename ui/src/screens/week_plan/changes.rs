@@ -21,7 +21,7 @@ use crate::backend::{call, use_query};
 use crate::components::use_steady;
 use crate::frame::context::{Toaster, use_toaster};
 use crate::platform;
-use crate::screens::assistant::job;
+use crate::screens::assistant::{Who, Writer, job};
 
 /// What the user has asked the writer for.
 #[derive(Debug, Clone, PartialEq)]
@@ -225,9 +225,9 @@ async fn copy_request(persona: PersonaId) -> Result<Option<String>, ApiError> {
     Ok((promised.is_ok() || platform::copy(&text).await.is_ok()).then_some(text))
 }
 
-/// A request goes on when the page is left.
+/// The caller draws the `writer`'s dialog. A request goes on when the page is left.
 #[hook]
-pub fn use_week_changes(persona: PersonaId, is_connected: bool, may_chat: bool) -> Changes {
+pub fn use_week_changes(persona: PersonaId, writer: &Writer) -> Changes {
     let toaster = use_toaster();
     let all = use_query(ListPostChanges { persona: Some(persona) }).data.unwrap_or_default();
     let copied = use_state_eq(|| None::<AttrValue>);
@@ -237,7 +237,16 @@ pub fn use_week_changes(persona: PersonaId, is_connected: bool, may_chat: bool) 
     let runner = Runner { persona, attempts: attempts.clone(), is_box_due, redraw, toaster: toaster.clone() };
     let ask = use_steady(Callback::from({
         let runner = runner.clone();
-        move |request: Request| runner.start(request)
+        let writer = writer.clone();
+        move |request: Request| {
+            let runner = runner.clone();
+            writer.with(Callback::from(move |who: Who| {
+                // for a chat, a wish is only stored
+                if who != Who::Paste || request.post().is_some() {
+                    runner.start(request.clone());
+                }
+            }));
+        }
     }));
     let dismiss = use_steady(Callback::from(move |post: Option<PostId>| {
         if !runner.is_running(post) {
@@ -260,5 +269,7 @@ pub fn use_week_changes(persona: PersonaId, is_connected: bool, may_chat: bool) 
         });
     }));
     let attempts = Rc::new(attempts.borrow().clone());
+    let is_connected = writer.who.connected().is_some();
+    let may_chat = !writer.is_local_only;
     Changes { all, attempts, is_connected, may_chat, copied: (*copied).clone(), ask, dismiss, copy }
 }

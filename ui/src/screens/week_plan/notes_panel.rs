@@ -15,8 +15,9 @@ use super::wishes::{WishChat, WishChips};
 use crate::backend::Query;
 use crate::components::{Button, Glyph, Icon, IconButton, Look};
 use crate::frame::context::{Toaster, use_frame};
+use crate::i18n::Texts;
 use crate::platform;
-use crate::screens::assistant::failure;
+use crate::screens::assistant::{Purpose, WriterControl, WriterFailure};
 use crate::screens::questions::refusal;
 
 const FIELD: &str = "plan-note-text";
@@ -46,8 +47,7 @@ fn listed(changes: &Changes) -> Vec<PostChange> {
 }
 
 /// The writer's progress with the last message, or why it failed while something still `waits`.
-fn status(changes: &Changes, waits: bool, toaster: &Toaster) -> Html {
-    let texts = toaster.texts;
+fn status(persona: PersonaId, changes: &Changes, waits: bool, texts: &'static Texts) -> Html {
     let t = texts.post_changes;
     let Some(Attempt { request, outcome }) = changes.attempt(None).cloned() else { return Html::default() };
     match outcome {
@@ -65,13 +65,8 @@ fn status(changes: &Changes, waits: bool, toaster: &Toaster) -> Html {
             }
         }
         Outcome::Failed(error) if waits => html! {
-            <div class="stack">
-                { failure(&error, texts) }
-                <div class="row wrap">
-                    <Button id="plan-note-retry" onclick={changes.ask.reform(move |_: MouseEvent| request.clone())}>{ texts.frame.retry() }</Button>
-                    if changes.may_chat { <Button icon={Icon::Copy} onclick={changes.copy.reform(|_: MouseEvent| ())}>{ t.copy_for_chat() }</Button> }
-                </div>
-            </div>
+            <WriterFailure {error} persona={Some(persona)} purpose={Purpose::Week} onretry={changes.ask.reform(move |()| request.clone())}
+                oncopy={Some(changes.copy.clone())} retry_id="plan-note-retry" />
         },
         Outcome::Failed(_) | Outcome::Made(_) => Html::default(),
     }
@@ -191,11 +186,12 @@ pub fn NotesPanel(props: &Props) -> Html {
     html! {
         <section class="card notes-panel notes-box" aria-label={t.title()}>
             <div class="notes-main">
-                <div id="plan-note-status" aria-live="polite">{ status(&changes, to_send > 0, &toaster) }</div>
+                <div id="plan-note-status" aria-live="polite">{ status(props.persona, &changes, to_send > 0, texts) }</div>
                 <div class="row">
                     if typed.may_change {
                         <label for={FIELD} class="row"><Glyph icon={Icon::Sparkle} />{ t.title() }</label>
                         { note_box.field }
+                        <WriterControl id="plan-note-writer" purpose={Purpose::Week} persona={Some(props.persona)} />
                         <IconButton id="plan-note-add" icon={Icon::Send} label={t.send()} disabled={!typed.has_text()} onclick={note_box.onsave} />
                     }
                     if count > 0 {

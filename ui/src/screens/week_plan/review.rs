@@ -1,7 +1,6 @@
 //! One persona's week: the header, the posts side by side with the editor beside them, and the bar that schedules them.
 
 use contract::accounts::ListAccounts;
-use contract::models::GetAssistant;
 use contract::plan_warnings::ListPlanWarnings;
 use contract::week_plan::{DiscardPlannedDrafts, PlanRun, PlannedDraftView};
 use contract::week_schedule::GetWeekReels;
@@ -35,7 +34,7 @@ use crate::frame::context::{use_commands, use_frame};
 use crate::frame::dialogs::use_door;
 use crate::frame::team::use_reads_only;
 use crate::platform;
-use crate::screens::assistant::failure;
+use crate::screens::assistant::{Purpose, failure, use_writer};
 use crate::screens::calendar::{EditorPanel, use_panel};
 use crate::screens::client_review::{ClientMarks, use_client_marks, use_client_menu};
 use crate::screens::looks::{PersonaLookPicker, RedrawQuestion, SuggestedName};
@@ -124,7 +123,7 @@ pub fn Review(props: &Props) -> Html {
     let clients = use_client_marks();
     let checks = use_query(ListPlanWarnings { persona: Some(persona) }).data.unwrap_or_default();
     let reels = use_query(GetWeekReels { persona: Some(persona) }).data.unwrap_or_default();
-    let has_model = use_query(GetAssistant {}).data.is_some_and(|assistant| assistant.model.is_some());
+    let writer = use_writer(Purpose::Week, Some(persona));
     let has_account = use_query_for(Some(persona), ListAccounts {}).data.map(|accounts| !accounts.is_empty());
     let (connect, connect_dialog) = use_connect(persona);
     let look = use_door();
@@ -132,7 +131,7 @@ pub fn Review(props: &Props) -> Html {
     let data = planned.data.clone().unwrap_or_default();
     let drafts: Vec<PlannedDraftView> = data.drafts.iter().filter(|draft| draft.persona == persona).cloned().collect();
     let run = data.runs.iter().find(|run| run.persona == persona);
-    let changes = use_week_changes(persona, has_model, may_edit && !is_local_only);
+    let changes = use_week_changes(persona, &writer);
     let scheduling = use_scheduling(persona, &drafts, &changes.unsettled());
     let close_panel = panel.opened.map(|_| panel.close.clone());
     let has_scheduled = scheduling.is_loading || !scheduling.scheduled.is_empty();
@@ -281,6 +280,7 @@ pub fn Review(props: &Props) -> Html {
             </div>
             <EditorPanel panel={panel.clone()} />
             { connect_dialog }
+            { writer.dialog.clone() }
             { client_menu.dialog.clone() }
             { add.dialog.clone() }
             { writing.dialogs.clone() }

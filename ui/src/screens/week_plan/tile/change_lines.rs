@@ -11,7 +11,7 @@ use super::offer::Offer;
 use crate::components::{Button, Glyph, Icon, IconButton, Look};
 use crate::frame::context::{Toaster, use_toaster};
 use crate::platform;
-use crate::screens::assistant::failure;
+use crate::screens::assistant::{Purpose, WriterFailure};
 use crate::screens::week_plan::card::element_id;
 use crate::screens::week_plan::changes::{Attempt, Changes, Job, Outcome, Request, use_changes};
 use crate::screens::week_plan::wishes::remove_label;
@@ -50,11 +50,6 @@ impl Lines<'_> {
         })
     }
 
-    fn asks(&self, request: Request) -> Callback<MouseEvent> {
-        let ask = self.changes.ask.clone();
-        self.pressed(move || ask.emit(request.clone()))
-    }
-
     fn remove(&self, change: &PostChange) -> Html {
         let toaster = self.toaster.clone();
         let label = remove_label(change, toaster.texts);
@@ -73,17 +68,18 @@ impl Lines<'_> {
     fn failed(&self, request: &Request, error: &ApiError, waits: bool) -> Html {
         let texts = self.toaster.texts;
         let post = self.post;
+        let request = request.clone();
+        let onretry = self.changes.ask.reform(move |()| {
+            platform::focus_id(&element_id(post));
+            request.clone()
+        });
         html! {
             <div class="sm planned-failure">
-                { failure(error, texts) }
-                <div class="row wrap">
-                    <Button class="change-retry" onclick={self.asks(request.clone())}>{ texts.frame.retry() }</Button>
-                    if !waits {
-                        <Button look={Look::Quiet} onclick={self.changes.dismiss.reform(move |_: MouseEvent| Some(post))}>{ texts.frame.close() }</Button>
-                    } else if self.changes.may_chat {
-                        <Button class="change-copy" icon={Icon::Copy} onclick={self.changes.copy.reform(|_: MouseEvent| ())}>{ texts.post_changes.copy_for_chat() }</Button>
-                    }
-                </div>
+                <WriterFailure error={error.clone()} persona={Some(self.props.draft.persona)} purpose={Purpose::Week} {onretry}
+                    oncopy={waits.then(|| self.changes.copy.clone())} retry_id={format!("change-retry-{post}")} />
+                if !waits {
+                    <Button look={Look::Quiet} onclick={self.changes.dismiss.reform(move |_: MouseEvent| Some(post))}>{ texts.frame.close() }</Button>
+                }
             </div>
         }
     }
@@ -181,7 +177,9 @@ pub fn ChangeLines(props: &Props) -> Html {
     let all = || listed.iter().map(|change| lines.of(change)).collect::<Html>();
     let waits = listed.iter().any(|change| change.state == ChangeState::Waiting);
     let shown = match attempt {
-        Some(Attempt { request: Request::Post(_, wish), outcome: Outcome::Running(job) }) => lines.running(wish, job),
+        Some(Attempt { request: Request::Post(_, wish), outcome: Outcome::Running(job) }) if changes.is_connected => {
+            lines.running(wish, job)
+        }
         Some(Attempt { request, outcome: Outcome::Failed(error) }) => {
             html! { <>{ all() }{ lines.failed(request, error, waits) }</> }
         }
