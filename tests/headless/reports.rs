@@ -8,6 +8,7 @@ use report::{Sheet, Value as Cell};
 use serde_json::{Value, json};
 use testkit::picture;
 
+use crate::assistant::pasting::chat_reply;
 use crate::computer::Computer;
 
 const X_POSTS: &str = "\u{FEFF}Post id,Date,Post text,Post Link,Impressions,Likes,Engagements,Bookmarks,Shares,New follows,Replies,Reposts,\
@@ -111,6 +112,15 @@ fn an_x_export_is_previewed_imported_once_and_reported() {
 
     let (reply, _) = studio.export("pdf", json!({ "summary": true }));
     assert!(reply["warnings"][0].as_str().unwrap().starts_with("The report has no summary."), "{reply}");
+    assert_eq!(reply["summary_error"]["model"], "not_chosen");
+    let mut export = json!({ "from": "2025-03-01", "to": "2025-03-31", "settings": { "summary": true } });
+    let request = studio.ask("get_chat_request", json!({ "command": { "export_report": export } }));
+    export["answer"] = chat_reply(&request, &["Our posts had 98,765 views."]).into();
+    assert_eq!(studio.app.call("export_report", export.clone()).unwrap_err().answer["model"], "failed_checks");
+    let summary = "The posts brought views and engagements in March.";
+    export["answer"] = chat_reply(&request, &[summary]).into();
+    let printed = pdf_text(studio.ask("export_report", export)["path"].as_str().unwrap());
+    assert!(printed.contains(summary) && !printed.contains("my take"), "{printed}");
     assert_eq!(studio.app.call("open_report", json!({ "path": "/bin/sh" })).unwrap_err().code, "not_found");
 }
 

@@ -40,7 +40,8 @@ fn three_drafts_are_proposed_two_accepted_and_one_undone() {
     model.will([Reply::Stalls("Let me".into())]);
     window.type_keys("Write three posts about rye");
     window.press(&[key::ENTER]);
-    window.find("//*[@id='ask']//*[@id='model-setup']");
+    window.find("//*[@id='ask']//*[@id='who-writes'][contains(., 'need a connected writer')]");
+    assert!(window.look_for("//*[@id='writer-paste']").is_none());
     inspect(&window, "ask-model-setup");
     window.call("choose_model", &json!({ "url": model.url(), "model": "tiny" }));
     until("the model is asked", PATIENCE, || model.first_word_at());

@@ -8,7 +8,8 @@ use testkit::model::{Reply, ScriptedModel};
 use testkit::window::{Window, key};
 use testkit::{suite, until, until_is};
 
-use crate::desk::{Desk, PATIENCE, add_manual, inspect, lists_persona};
+use crate::desk::{Desk, PATIENCE, add_manual, by_id, inspect, lists_persona};
+use crate::week_plan::shows;
 
 const POST: &str = "We are very happy to tell you that our bakery is open again, with fresh bread for everyone.";
 const SLOW_MODEL: Duration = Duration::from_secs(180);
@@ -24,6 +25,12 @@ pub fn open_bakery(desk: &Desk, model: &ScriptedModel) -> (Window, Value) {
     lists_persona(&window, "Bakery");
     let persona = window.call("list_personas", &json!({}))[0]["persona"]["id"].take();
     (window, persona)
+}
+
+/// Unfolds one of the other ways in "Who writes?".
+pub fn open_other_way(window: &Window, id: &str) {
+    by_id(window, "writer-others").click();
+    by_id(window, id).click();
 }
 
 fn text(window: &Window) -> String {
@@ -63,6 +70,7 @@ fn the_assistant_can_be_tried_in_the_sample() {
     inspect(&window, "assistant-sample");
     window.find("//*[@id='try-assistant']").click();
     // the request waits for a model, and then runs by itself
+    open_other_way(&window, "writer-local");
     window.find("//*[@id='use-running-model']");
     inspect(&window, "assistant-setup");
     model.will_say(&["Our bakery is open again, with fresh bread for everyone."]);
@@ -71,12 +79,15 @@ fn the_assistant_can_be_tried_in_the_sample() {
 
     window.show("#/settings/ai", "#change-model");
     window.find("//*[@id='change-model']").click();
+    open_other_way(&window, "writer-key");
     // typing a key sends nothing
     window.find("//*[@id='model-key']").write("sk-example");
     window.find("//*[@id='model-key-provider']");
     assert!(window.look_for("//*[@id='use-model-key']").is_none(), "this key could be anyone’s");
     window.find("//*[@id='model-key']").rewrite("sk-ant-example");
     window.see("Anthropic gets what a request needs");
+    window.press(&[key::ESCAPE]);
+    shows(&window, "dialog[open]", 0);
     window.find("//*[@id='ai-advanced']").click();
     window.find("//*[@id='model-ports']").write(", 70000");
     window.see("Enter up to 10 port numbers");
@@ -118,7 +129,9 @@ fn stream_cancel_accept_and_undo(window: &Window, program: &Path, file: &Path) {
 }
 
 fn choose_in_settings(window: &Window, model: &ScriptedModel) {
-    window.show("#/settings/ai", "#use-running-model");
+    window.show("#/settings/ai", "#change-model");
+    by_id(window, "change-model").click();
+    open_other_way(window, "writer-local");
     window.find("//*[@id='use-running-model']").click();
     window.see("Now using tiny.");
     model.will_say(&[

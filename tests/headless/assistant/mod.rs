@@ -15,6 +15,7 @@ mod news_corrections;
 mod news_notes;
 mod news_pieces;
 mod outdated;
+pub mod pasting;
 mod photos;
 mod photos_large;
 mod pieces;

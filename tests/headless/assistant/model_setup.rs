@@ -22,6 +22,16 @@ fn a_running_model_is_offered_unless_it_is_relayed_to_a_cloud() {
 }
 
 #[test]
+fn a_context_that_is_too_small_for_a_week_is_named() {
+    let scene = Scene::bare();
+    let short_context = |tokens| {
+        scene.model.set_context(tokens);
+        scene.ask("get_model_options", json!({}))["short_context"].clone()
+    };
+    assert_eq!((short_context(4_096), short_context(32_000)), (json!(4_096), Value::Null));
+}
+
+#[test]
 fn the_download_fits_the_memory_and_says_what_will_run_it() {
     let scene = Scene::bare();
     scene.ground.programs.none.store(true, Ordering::Relaxed);

@@ -13,6 +13,7 @@ use testkit::picture::{camera_jpeg, scene as motif};
 use testkit::{TeamServer, until};
 
 use super::Scene;
+use super::pasting::chat_reply;
 use super::week_plan::{drafts, list, next_week, set_up, stored};
 use crate::ada::{Program, ask};
 use crate::personas::add_persona;
@@ -205,6 +206,20 @@ fn a_vision_models_line_reaches_the_brief_and_is_credited() {
     assert!(brief["text"].as_str().unwrap().contains(line), "{brief}");
     scene.ask("describe_photos", json!({ "group": group, "line": line }));
     assert_eq!(drafts(&scene.laptop)[0]["model"], "tiny");
+}
+
+#[test]
+fn a_chat_gets_the_photo_and_its_line_is_taken() {
+    let scene = Scene::bare();
+    set_up(&scene.laptop, &["x"]);
+    upload(&scene.laptop, &[("a.jpg", photo(1, "07:00"))]);
+    let group = groups(&scene.laptop)[0]["group"].take();
+    let request = scene.ask("get_chat_request", json!({ "command": { "suggest_photo_line": { "group": group } } }));
+    assert!(request["image"].as_str().unwrap().starts_with("data:image/"));
+    let answered = |line| json!({ "group": group, "answer": chat_reply(&request, &[line]) });
+    assert_eq!(scene.fault("suggest_photo_line", answered("Two loaves from evil.com.")), "failed_checks");
+    scene.ask("suggest_photo_line", answered("Two loaves on a board."));
+    assert_eq!(groups(&scene.laptop)[0]["suggestion"], "Two loaves on a board.");
 }
 
 #[test]

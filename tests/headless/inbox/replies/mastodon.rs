@@ -153,6 +153,12 @@ fn saved_replies_and_the_assistant_offer_text_and_send_nothing() {
     let text = json!({ "kind": "reply", "name": "Thanks", "parts": ["Thanks, {name}! {account}"], "persona": null });
     ask(app, "save_snippet", json!({ "text": text }));
     assert_eq!(form(app, &conversation)["saved_replies"][0]["text"], "Thanks, cleo! ada");
+    let request =
+        ask(app, "get_chat_request", json!({ "command": { "draft_reply": { "conversation": conversation } } }));
+    assert!(request["text"].as_str().unwrap().contains("Any rye today?"));
+    let answer = crate::assistant::pasting::chat_reply(&request, &["Thanks for asking."]);
+    let pasted = ask(app, "draft_reply", json!({ "conversation": conversation, "answer": answer }));
+    assert_eq!(pasted["suggestions"][0]["text"], "Thanks for asking.");
     ask(app, "choose_model", json!({ "url": model.url(), "model": "tiny" }));
     model.will_say(&["Thanks for asking about the rye."; 3]);
     let drafted = ask(app, "draft_reply", json!({ "conversation": conversation }));

@@ -26,6 +26,7 @@ use crate::backend::{call, use_query};
 use crate::components::{Button, Field, FormDialog, Icon, IconButton, Select, Switch, TextInput};
 use crate::frame::context::{Undoable, use_frame, use_program};
 use crate::frame::team::use_team;
+use crate::screens::assistant::WriterNeeded;
 
 impl Undoable for AutomationSaved {
     fn undo(&self) -> Option<u64> {
@@ -256,6 +257,7 @@ pub fn Editor(props: &Props) -> Html {
                     onclick={add(&STEPS, "notify", |form| &mut form.steps)}>{ t.add_step() }</Button>
                 if let Some(error) = error("steps") { <p class="field-error" role="alert">{ error }</p> }
             </div>
+            if preview.steps.iter().any(Step::uses_model) { <WriterNeeded persona={preview.persona} /> }
             if preview.makes_posts() {
                 <div class="rule-fields">
                     { cap("caps.per_day", t.daily_cap(), &form.per_day, |form| &mut form.per_day) }
