@@ -123,6 +123,7 @@ mod week_plan;
 mod week_prompt;
 mod week_status;
 mod white_label;
+mod who_writes;
 mod wordpress;
 mod writing;
 mod x;

@@ -5,7 +5,7 @@ use contract::automations::{
     AutomationSaved, DryRunAutomation, ListAutomationProblems, ListAutomations, SaveAutomation,
 };
 use contract::personas::ListPersonas;
-use domain::automation::{Level, Trigger};
+use domain::automation::{Level, Step, Trigger};
 use domain::document::automation::Automation;
 use domain::id::DocumentId;
 use serde_json::Value;
