@@ -251,5 +251,6 @@ fault-no-text = Schreiben Sie zuerst einen Text oder eine Vorgabe.
 fault-pasted-request = Das ist die Anfrage von Sendoff. Senden Sie sie in Ihrem Chat und fügen Sie hier seine Antwort ein.
 fault-pasted-other = Das ist nicht die Antwort auf diese Anfrage. Kopieren Sie die ganze Antwort des Chats, samt den Zeilen BEGIN und END.
 fault-failed-checks = Die Antwort hat die Prüfungen von Sendoff nicht bestanden und wurde nicht verwendet. Bitten Sie um eine neue.
+fault-no-posts = Die Antwort der KI enthält keine Beiträge. Versuchen Sie es noch einmal, oder nutzen Sie Kopieren und Einfügen.
 fault-no-figures = Dieser Bericht hat keine Zahlen für eine Zusammenfassung. Wählen Sie einen anderen Zeitraum oder schalten Sie sie aus.
 fault-long-text = Der Assistent nimmt bis zu 8.000 Zeichen Text und 2.000 Zeichen Anweisungen.

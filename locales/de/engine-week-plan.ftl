@@ -47,7 +47,6 @@ reason-past = Das Datum, { $day }, ist dann schon vorbei.
 brief-no-slots = In dieser Woche ist kein Platz frei. Planen Sie die folgende Woche oder fügen Sie einer Warteschlange Zeiten hinzu.
 brief-no-facts = Es gibt noch nichts, woraus sich planen lässt. Fügen Sie Ihre Website, andere Fakten oder ein paar Ideen hinzu.
 answer-no-plan = Dieser Text enthält keinen Plan. Kopieren Sie die ganze Antwort des Chats samt Codeblock und fügen Sie sie hier ein.
-writer-no-plan = Die Antwort der KI enthält keine Beiträge. Versuchen Sie es noch einmal.
 answer-is-brief = Das ist das Briefing. Fügen Sie es in einen Chat ein und danach dessen Antwort hier.
 answer-cut-off = Die Antwort bricht ab, bevor der erste Beitrag vollständig ist. Bitten Sie den Chat um eine neue Antwort und kopieren Sie sie ganz.
 answer-too-large = Das ist zu lang für einen Wochenplan. Kopieren Sie nur die letzte Antwort des Chats und fügen Sie sie hier ein.

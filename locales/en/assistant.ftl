@@ -284,5 +284,6 @@ fault-no-text = Write some text or a brief first.
 fault-pasted-request = This is Sendoff’s request. Send it in your chat, and paste the chat’s answer here.
 fault-pasted-other = This isn’t the answer to this request. Copy the chat’s whole answer, with its BEGIN and END lines.
 fault-failed-checks = The answer didn’t pass Sendoff’s checks, so it wasn’t used. Ask for another one.
+fault-no-posts = The writer’s answer has no posts. Try again, or copy and paste instead.
 fault-no-figures = This report has no figures to summarise. Choose another period, or turn the summary off.
 fault-long-text = The assistant takes up to 8,000 characters of text and 2,000 of instructions.

@@ -67,7 +67,6 @@ reason-past = Its date, { $day }, is over by then.
 brief-no-slots = This week has no free time. Plan the following week, or add times to a queue.
 brief-no-facts = There’s nothing to plan from yet. Add your website, other facts or a few ideas.
 answer-no-plan = There’s no plan in this text. Copy the chat’s whole answer, with its code block, and paste it here.
-writer-no-plan = The AI’s answer has no posts. Try again.
 answer-is-brief = This is the brief. Paste it into a chat, and then paste the chat’s answer here.
 answer-cut-off = The answer stops before its first post is complete. Ask the chat to answer again, and copy all of it.
 answer-too-large = This is too long for a week’s plan. Copy only the chat’s last answer, and paste it here.

@@ -47,9 +47,25 @@ add-news = Add news
 another-chat = Use another chat
 another-chat-hint = Any AI chat works. Copy this, paste it there, and bring its answer back.
 short = Shorter, for a chat that refuses long messages
-own-key = Use my own AI key
 use-chat = Use a chat instead
 use-model = Use my AI model instead
 write = Write my week
 local-only = Only AI models on this computer are allowed here. It takes a large one to write a good week.
 reopen = News, photos and AI chat
+write-hint = An AI writes the posts, and you decide what goes out.
+correcting = Fixing the posts that failed a check…
+last-look = Taking a last look…
+# $done (Digits), $total (Digits)
+stopped-after = Writing stopped after post { $done } of { $total }. What is finished stays.
+# $count (Digits)
+write-missing = Write the missing { $count }
+retry-writes-missing = Trying again writes only the missing posts.
+# $writer (String)
+weekly-offer = Want drafts waiting every Monday? { $writer } can write them in the background, from Thursday on. Nothing is scheduled without you.
+weekly-yes = Write them every week
+weekly-no = No, thanks
+weekly-on = Next week’s drafts will be on Today. You can turn this off in Settings, under AI.
+weekly = Write next week’s drafts every week
+# $persona (String)
+weekly-for = Write next week’s drafts for { $persona } every week
+weekly-hint = Your writer works in the background, and catches up if this computer was off. Nothing is scheduled without you.

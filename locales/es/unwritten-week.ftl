@@ -39,7 +39,6 @@ add-news = Escribir una novedad
 another-chat = Usar otro chat
 another-chat-hint = Sirve cualquier chat de IA. Copia esto, pégalo allí y trae su respuesta.
 short = Más corta, para un chat que rechaza mensajes largos
-own-key = Usar mi propia clave de IA
 use-chat = Usar un chat en su lugar
 use-model = Usar mi modelo de IA en su lugar
 write = Escribir mi semana

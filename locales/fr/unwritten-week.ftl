@@ -39,7 +39,6 @@ add-news = Écrire une actualité
 another-chat = Utiliser un autre chat
 another-chat-hint = Tout chat IA convient. Copiez ceci, collez-le là-bas et rapportez sa réponse.
 short = Plus courte, pour un chat qui refuse les longs messages
-own-key = Utiliser ma propre clé d’IA
 use-chat = Utiliser plutôt un chat
 use-model = Utiliser plutôt mon modèle d’IA
 write = Écrire ma semaine

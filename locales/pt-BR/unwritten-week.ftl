@@ -39,7 +39,6 @@ add-news = Escrever uma novidade
 another-chat = Usar outro chat
 another-chat-hint = Qualquer chat de IA serve. Copie isto, cole lá e traga a resposta.
 short = Mais curto, para um chat que recusa mensagens longas
-own-key = Usar minha própria chave de IA
 use-chat = Usar um chat em vez disso
 use-model = Usar meu modelo de IA em vez disso
 write = Escrever minha semana

@@ -357,6 +357,8 @@ pub enum ModelFault {
     FailedChecks,
     #[error("This report has no figures to summarise. Choose another period, or turn the summary off.")]
     NoFigures,
+    #[error("The writer’s answer has no posts. Try again, or copy and paste instead.")]
+    NoPosts,
     #[error("Your ChatGPT plan’s limit is used up. See chatgpt.com/settings/usage, or copy and paste instead.")]
     PlanLimit,
     #[error(
@@ -400,7 +402,7 @@ impl From<ModelFault> for ApiError {
             F::RateLimited | F::NoCredit => Code::RateLimited,
             F::ContextFull | F::UnknownModel | F::NoVision | F::Refused | F::DidNotStart => Code::ModelFailed,
             F::Blocked | F::NotChat | F::NoTools | F::OnlyThinking => Code::ModelFailed,
-            F::BadAnswer | F::Checksum | F::FailedChecks => Code::BadAnswer,
+            F::BadAnswer | F::Checksum | F::FailedChecks | F::NoPosts => Code::BadAnswer,
             F::PlanLimit => Code::RateLimited,
             F::PlanNotEligible | F::PlanNotGranted | F::LoginEnded => Code::WrongCredentials,
             F::SignInDeclined | F::SignInFailed => Code::SignInEnded,

@@ -28,6 +28,9 @@ pub struct GetWeekBrief {
     /// At most 10,000 characters, for a chat that refuses more. It has less material, and asks for at most seven posts.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub short: bool,
+    /// Asks only for the posts that are missing: a slot whose draft a writer wrote doesn't count as free.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub missing_only: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]

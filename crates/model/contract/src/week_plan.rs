@@ -105,6 +105,9 @@ pub struct PlannedDrafts {
 pub struct PlanRun {
     pub persona: PersonaId,
     pub running: bool,
+    /// As in [`DraftWeek`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub from: Option<Date>,
     /// Only if a model plans the whole week. It stays as it was when the run ended.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub step: Option<PlanStep>,
@@ -115,6 +118,7 @@ pub struct PlanRun {
     pub writing: Option<PostId>,
     /// As in [`WeekDrafted`].
     pub shortfall: Option<Shortfall>,
+    /// As in [`WeekDrafted`], until a pasted answer adds posts.
     pub stopped: Option<ApiError>,
 }
 

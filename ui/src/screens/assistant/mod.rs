@@ -11,6 +11,7 @@ mod setup;
 mod sign_in;
 mod suggestion;
 mod text_models;
+mod weekly;
 mod who_writes;
 mod writer;
 
@@ -19,4 +20,5 @@ pub use self::local::Installing;
 pub use self::paste::ChatPaste;
 pub use self::settings::AiSettings;
 pub use self::suggestion::{Assisted, destination, failure, is_usable, verdict};
+pub use self::weekly::WeeklyOffer;
 pub use self::writer::{Purpose, Who, Writer, WriterControl, WriterFailure, WriterNeeded, use_writer};

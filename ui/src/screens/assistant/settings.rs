@@ -13,6 +13,7 @@ use super::privacy::Privacy;
 use super::rating::{RunningTest, test_result};
 use super::sign_in::{SignIn, service_of};
 use super::text_models::TextModels;
+use super::weekly::WeeklySwitches;
 use super::who_writes::TryInSample;
 use super::writer::{Purpose, Who, usage_button, use_writer};
 use crate::backend::use_query;
@@ -46,6 +47,7 @@ pub fn AiSettings() -> Html {
                         </div>
                     }
                     <Chosen assistant={assistant.clone()} />
+                    <WeeklySwitches />
                     <TextModels assistant={assistant.clone()} />
                     <crate::screens::video_editor::SpeechSettings />
                     <Limit assistant={assistant.clone()} />

@@ -26,6 +26,7 @@ mod reels;
 mod review;
 mod scheduling;
 mod selection;
+mod stopped;
 mod stuck;
 mod tile;
 mod too_far;

@@ -1,7 +1,7 @@
 //! What stands above the drafts: progress, a missing account, and drafts that can't be scheduled.
 
 use contract::accounts::ListAccounts;
-use contract::week_plan::{PlanRun, PlannedDraftView};
+use contract::week_plan::{PlanRun, PlanStep, PlannedDraftView};
 use contract::week_schedule::{HeldDraft, Hold, WeekReels};
 use domain::id::{PersonaId, PostId};
 use ui_state::screens::week_plan::STOP;
@@ -21,7 +21,14 @@ use crate::state::keys::Cmd;
 /// `waiting` is said while there is nothing to count.
 pub fn progress(run: Option<&PlanRun>, waiting: &str, onstop: Option<&Callback<()>>, texts: &'static Texts) -> Html {
     let t = texts.week_plan;
-    let counts = run.filter(|run| run.running && run.total > 0).map(|run| (run.done, run.total));
+    let run = run.filter(|run| run.running);
+    let after_writing = run.and_then(|run| match run.step? {
+        PlanStep::Writing => None,
+        PlanStep::Correcting => Some(texts.unwritten_week.correcting()),
+        PlanStep::LastLook => Some(texts.unwritten_week.last_look()),
+    });
+    let waiting = after_writing.unwrap_or(waiting);
+    let counts = run.filter(|run| run.total > 0 && after_writing.is_none()).map(|run| (run.done, run.total));
     let label = counts.map_or_else(|| waiting.to_owned(), |(done, total)| t.progress(total.min(done + 1), total));
     html! {
         <div class="row plan-progress">

@@ -1,6 +1,5 @@
 //! The week before it is written: its days, the news and the photos, and the ways to write it.
 
-use contract::models::ModelView;
 use contract::photo_groups::ListPhotoGroups;
 use contract::website_pages::GetWebsite;
 use contract::week_brief::{GetWeekBrief, WeekBrief};
@@ -15,12 +14,12 @@ use super::material::{PhotoTray, save_typed_news, use_new_photos, use_typed_news
 use super::news::{FIELD, WeekNews};
 use super::stuck::Stuck;
 use crate::backend::{Query, use_action, use_query};
-use crate::components::{Button, Dialog, Icon, Look, Notice, NoticeTone, To};
+use crate::components::{Button, Icon, Look, Notice, NoticeTone, To};
 use crate::frame::context::{Offers, use_frame};
 use crate::i18n::use_texts;
 use crate::platform;
 use crate::route::Route;
-use crate::screens::assistant::{ModelSetup, destination};
+use crate::screens::assistant::{Purpose, Who, WriterControl};
 use crate::screens::photos::PhotosDialog;
 use crate::state::keys::Cmd;
 
@@ -37,15 +36,21 @@ pub struct Props {
     /// The title of the piece that `request` is about.
     pub piece: Option<AttrValue>,
     pub answer: Answer,
-    pub model: Option<ModelView>,
+    pub who: Who,
+    /// The steps for copy and paste stand in place of the button.
+    pub has_chat: bool,
     pub is_local_only: bool,
     pub may_plan: bool,
     pub is_running: bool,
     pub shortfall: Option<Shortfall>,
     /// What came of the last attempt.
     pub reports: Html,
-    /// Fills the week, with the model if there is one.
+    /// Has the writer write the week, and asks who that is if nobody is chosen.
+    pub onwrite: Callback<()>,
+    /// Fills the week without a writer.
     pub onfill: Callback<()>,
+    /// Whether to use a chat instead of the connected writer.
+    pub onchat: Callback<bool>,
     /// Opens the week's questions.
     pub onask: Callback<()>,
     pub onshort: Callback<bool>,
@@ -59,8 +64,6 @@ pub fn Unwritten(props: &Props) -> Html {
     let typed = use_typed_news(persona);
     let photos = use_new_photos(persona);
     let saving = use_action();
-    let prefers_chat = use_state_eq(|| false);
-    let is_choosing_model = use_state_eq(|| false);
     let reading = use_state_eq(|| None::<Reading>);
     let is_busy = props.is_running || photos.is_busy || saving.is_busy();
     let after_saving = |then: Callback<()>| {
@@ -88,38 +91,32 @@ pub fn Unwritten(props: &Props) -> Html {
     let has_waiting_photos =
         use_query(ListPhotoGroups { persona: Some(persona), described: false }).data.is_some_and(|all| !all.is_empty());
     let lacks_website = use_query(GetWebsite { persona }).data.is_some_and(|website| website.is_none());
-    let fill = after_saving(props.onfill.clone());
     // a bio is too little for the rules, and they can't see what a photo shows
-    let without_ai = if lacks_website && has_waiting_photos { after_saving(describe.clone()) } else { fill.clone() };
+    let without_ai = if lacks_website && has_waiting_photos { describe.clone() } else { props.onfill.clone() };
     let read = |why: Reading| after_saving(reading.setter().to_callback().reform(move |()| Some(why)));
-    let needs_chat = *prefers_chat || props.piece.is_some() || props.answer.error.is_some();
-    let writer = props.model.as_ref().filter(|_| props.is_local_only || !needs_chat);
-    let has_chat = writer.is_none() && !props.is_local_only;
-    let steps = match writer {
-        Some(model) => html! {
-            <div class="unwritten-model">
-                <Button id={WRITE} look={Look::Go} icon={Icon::Sparkle} busy={is_busy} onclick={fill.clone()}>{ t.write() }</Button>
-                <p class="hint">{ destination(model, texts) }</p>
-            </div>
-        },
-        None if props.is_local_only => html! {
-            <div class="stack"><p>{ t.local_only() }</p><ModelSetup for_week=true local_only=true /></div>
-        },
-        None => html! {
+    let has_chat = props.has_chat;
+    let connected = props.who.connected();
+    let hint = match connected {
+        Some(writer) => writer.destination(texts),
+        None if props.is_local_only => t.local_only().to_owned(),
+        None => t.write_hint().to_owned(),
+    };
+    let steps = html! {
+        if has_chat {
             <Chat request={props.request.clone()} brief={props.brief.clone()} answer={props.answer.clone()} typed={typed.clone()} {is_busy}
                 reading={reading.clone()} onread={read(Reading::First)} onshort={props.onshort.clone()} />
-        },
+        } else {
+            <div class="unwritten-model">
+                <Button id={WRITE} look={Look::Go} icon={Icon::Sparkle} busy={is_busy} onclick={after_saving(props.onwrite.clone())}>{ t.write() }</Button>
+                <p class="hint">{ hint }</p>
+            </div>
+        }
     };
-    let choose_model = is_choosing_model.setter().to_callback();
-    let onready = choose_model.reform(|()| {
-        platform::after_dialog(|| platform::focus_when_drawn(WRITE));
-        false
-    });
-    let switch_writer = prefers_chat.setter().to_callback().reform(move |_: MouseEvent| !has_chat);
+    let switch_writer = props.onchat.reform(move |_: MouseEvent| !has_chat);
     let offered = props.brief.data.iter().flat_map(|brief| &brief.photos);
     let unused: Vec<MediaId> = offered.map(|(_, photo)| *photo).collect();
     let is_for_week = props.piece.is_none();
-    let lacks_words = props.shortfall == Some(Shortfall::NoTopics) && props.model.is_none() && !props.is_running;
+    let lacks_words = props.shortfall == Some(Shortfall::NoTopics) && connected.is_none() && !props.is_running;
     let obstacle = match (props.shortfall, &props.brief.error) {
         _ if props.is_running => None,
         (Some(Shortfall::NoFreeSlots), _) => Some(texts.week_plan.no_slots_text().to_owned()),
@@ -140,7 +137,7 @@ pub fn Unwritten(props: &Props) -> Html {
                     } else if is_for_week && props.existing > 0 {
                         <p id="plan-has-drafts" class="unwritten-lead">
                             <b>{ t.has_drafts(props.existing) }</b>
-                            if has_chat { { " " }{ t.replaces_drafts() } }
+                            if has_chat && !props.request.missing_only { { " " }{ t.replaces_drafts() } }
                         </p>
                     } else if has_chat && is_for_week {
                         <p class="unwritten-lead">{ t.follow_steps() }</p>
@@ -160,27 +157,21 @@ pub fn Unwritten(props: &Props) -> Html {
             </div>
             if props.may_plan {
                 <div class="row wrap unwritten-foot">
-                    if props.model.is_none() && is_for_week {
-                        <Button id="plan-start" icon={Icon::Compose} busy={is_busy} onclick={without_ai}>{ t.without_ai() }</Button>
+                    if is_for_week {
+                        <Button id="plan-start" icon={Icon::Compose} busy={is_busy} onclick={after_saving(without_ai)}>{ t.without_ai() }</Button>
                         <span class="muted">{ t.without_ai_hint() }</span>
                     }
                     <span class="grow" />
                     if has_chat {
                         <Button id="plan-another-chat" look={Look::Quiet} onclick={read(Reading::ForAnotherChat)}>{ t.another_chat() }</Button>
                     }
-                    if is_for_week && !props.is_local_only {
-                        if props.model.is_some() {
-                            <Button id="plan-switch-writer" look={Look::Quiet} onclick={switch_writer}>{ if has_chat { t.use_model() } else { t.use_chat() } }</Button>
-                        } else {
-                            <Button id="plan-other-way" look={Look::Quiet} onclick={choose_model.reform(|_: MouseEvent| true)}>{ t.own_key() }</Button>
-                        }
+                    if connected.is_some() && is_for_week && !props.is_local_only {
+                        <Button id="plan-switch-writer" look={Look::Quiet} onclick={switch_writer}>{ if has_chat { t.use_model() } else { t.use_chat() } }</Button>
                     }
+                    if props.who != Who::Nobody || has_chat { <WriterControl id="plan-other-way" purpose={Purpose::Week} persona={Some(persona)} /> }
                 </div>
             }
             if *is_describing { <PhotosDialog {persona} onclose={ondescribed} /> }
-            if *is_choosing_model {
-                <Dialog open=true wide=true title={t.own_key()} onclose={choose_model.reform(|()| false)}><ModelSetup for_week=true {onready} /></Dialog>
-            }
         </>
     }
 }

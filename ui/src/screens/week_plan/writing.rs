@@ -1,33 +1,33 @@
 //! Writing a week, by a chat, a model or the rules. It decides when the unwritten week is shown instead of the posts.
 
-use contract::ApiError;
 use contract::accounts::ListAccounts;
-use contract::models::{GetAssistant, ModelFault};
 use contract::news::ListNotes;
-use contract::week_brief::PieceDrafted;
-use contract::week_plan::{CancelDraftWeek, DraftWeek, PlannedDraftView, ShortContext, Shortfall};
+use contract::week_brief::{PieceDrafted, WeekImported};
+use contract::week_plan::{CancelDraftWeek, DraftWeek, DraftedBy, PlanStep, PlannedDraftView, ShortContext, Shortfall};
 use contract::week_schedule::GetWeekSchedule;
 use domain::document::client_decisions::ClientState;
 use domain::id::{PersonaId, PostId};
 use domain::job::{DAY_S, plus};
+use jiff::civil::Date;
 use ui_state::screens::week_plan::CHAT;
 use yew::prelude::*;
 
 use super::answer::{left_over, remarks, use_answer};
 use super::calendar::use_planned_drafts;
-use super::chat::{COPY, brief_request, use_local_only};
+use super::chat::{COPY, brief_request};
 use super::days::{DAYS, days_of};
 use super::entry::take_request;
 use super::lessons::{Lessons, use_has_lessons};
 use super::notes_panel::NotesPanel;
 use super::notices::progress;
+use super::stopped::Stopped;
 use super::stuck::QuestionsDialog;
 use super::unwritten::{Unwritten, WRITE};
 use crate::backend::{use_action, use_query, use_query_for, use_query_if};
 use crate::components::{Button, Dialog, Icon, Look, MenuItem, Notice, Skeleton};
 use crate::frame::context::{Bound, use_commands, use_frame};
 use crate::platform;
-use crate::screens::assistant::failure;
+use crate::screens::assistant::{Purpose, WeeklyOffer, Who, use_writer};
 use crate::screens::client_review::use_client_marks;
 use crate::screens::reels::Renders;
 use crate::state::keys::Cmd;
@@ -85,9 +85,14 @@ enum Sheet {
     Lessons,
 }
 
-/// Stopping the model, or having none, is no failure.
-fn is_failure(error: &ApiError) -> bool {
-    !matches!(error.model, Some(ModelFault::Cancelled | ModelFault::NotChosen))
+/// What the user pastes although a writer is connected.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ChatInstead {
+    ForWeek,
+    /// The posts that the writer didn't finish in the week from this day.
+    ForMissing {
+        from: Option<Date>,
+    },
 }
 
 /// A request to plan is followed only if it `is_certain` to mean this persona. `close_panel` is there while the editor is open.
@@ -103,15 +108,16 @@ pub fn use_writing(
     let t = texts.week_plan;
     let planned = use_planned_drafts();
     let clients = use_client_marks();
-    let assistant = use_query(GetAssistant {}).data;
+    let writer = use_writer(Purpose::Week, Some(persona));
     let has_account = use_query_for(Some(persona), ListAccounts {}).data.map(|accounts| !accounts.is_empty());
-    let is_local_only = use_local_only(persona);
+    let is_local_only = writer.is_local_only;
     let has_lessons = use_has_lessons(persona);
     let planning = use_action();
     let shortfall = use_state_eq(|| None::<Shortfall>);
     let short_context = use_state_eq(|| None::<ShortContext>);
     let added = use_state_eq(|| None::<PostId>);
     let sheet = use_state_eq(|| None::<Sheet>);
+    let instead = use_state_eq(|| None::<ChatInstead>);
     let is_short = use_state_eq(|| false);
     let wish = use_state_eq(move || match take_request() {
         true if is_certain => Wish::Plan,
@@ -122,7 +128,7 @@ pub fn use_writing(
     let data = planned.data.clone().unwrap_or_default();
     let drafts: Vec<&PlannedDraftView> = data.drafts.iter().filter(|draft| draft.persona == persona).collect();
     let run = data.runs.iter().find(|run| run.persona == persona);
-    let model = assistant.as_ref().and_then(|assistant| assistant.model.clone());
+    let connected = writer.who.connected();
     let may_plan = may_edit && has_account == Some(true);
     let may_chat = may_plan && !is_local_only;
     let week = if *wish == Wish::Unwritten(Week::Following) { Week::Following } else { Week::This };
@@ -136,13 +142,19 @@ pub fn use_writing(
     let scheduled = schedule.iter().flat_map(|schedule| &schedule.scheduled);
     let ends_late = drafts.iter().copied().chain(scheduled).any(is_on_last_day);
     let first_day = move |week: Week| (week == Week::Following).then(|| moved(today, DAYS + i32::from(ends_late)));
+    let from = match *instead {
+        Some(ChatInstead::ForMissing { from }) => from,
+        Some(ChatInstead::ForWeek) | None => first_day(week),
+    };
 
     let onanswer = {
         let wish = wish.clone();
         let shortfall = shortfall.setter();
+        let instead = instead.setter();
         Callback::from(move |is_imported: bool| {
             shortfall.set(None);
             if is_imported {
+                instead.set(None);
                 wish.set(Wish::Nothing);
             } else if !matches!(*wish, Wish::Piece(_)) {
                 // the refused text is shown in its field
@@ -151,13 +163,17 @@ pub fn use_writing(
         })
     };
     let answer = use_answer(persona, may_chat, onanswer);
+    let needs_chat = instead.is_some() || piece.is_some() || answer.error.is_some();
+    let has_chat = !is_local_only && (needs_chat || writer.who == Who::Paste);
     let is_running = planning.is_busy() || answer.is_busy || run.is_some_and(|run| run.running);
     let start = {
         let planning = planning.clone();
         let shortfall = shortfall.setter();
         let added = added.setter();
         let short_context = short_context.setter();
+        let imported = answer.imported.setter();
         Callback::from(move |command: DraftWeek| {
+            let imported = imported.clone();
             let short_context = short_context.clone();
             let added = added.clone();
             let shortfall = shortfall.clone();
@@ -169,27 +185,45 @@ pub fn use_writing(
                     // a model takes long, and the user may be at work on another post by now
                     added.set(drafted.added.first().copied().filter(|_| drafted.written == 0));
                 }
+                if !drafted.notes.is_empty() {
+                    imported.set(Some(WeekImported {
+                        added: drafted.added,
+                        notes: drafted.notes,
+                        ..WeekImported::default()
+                    }));
+                }
             });
         })
     };
     let fill = {
         let wish = wish.setter();
         let imported = answer.imported.setter();
-        start.reform(move |week: Week| {
+        let instead = instead.setter();
+        start.reform(move |(from, by): (Option<Date>, DraftedBy)| {
             wish.set(Wish::Posts);
             imported.set(None);
-            DraftWeek { from: first_day(week), ..DraftWeek::default() }
+            instead.set(None);
+            DraftWeek { from, by: Some(by), ..DraftWeek::default() }
         })
     };
-    let write = start.reform(|()| DraftWeek { write_only: true, ..DraftWeek::default() });
+    let write_week = {
+        let writer = writer.clone();
+        let fill = fill.clone();
+        let carry_on = Callback::from(move |who: Who| match who {
+            Who::Connected(_) => fill.emit((from, DraftedBy::Writer)),
+            Who::Paste | Who::Nobody => platform::focus_when_drawn(COPY),
+        });
+        Callback::from(move |()| writer.with(carry_on.clone()))
+    };
+    let revise = start.reform(|by: DraftedBy| DraftWeek { write_only: true, by: Some(by), ..DraftWeek::default() });
     // answers that were given before the persona had an account get it now
     let lacks_account =
         drafts.iter().any(|draft| draft.accounts.is_empty() && draft.topic.is_own() && draft.is_unwritten());
     use_effect_with(may_plan && lacks_account, {
-        let write = write.clone();
+        let revise = revise.clone();
         move |is_due: &bool| {
             if *is_due {
-                write.emit(());
+                revise.emit(DraftedBy::Rules);
             }
         }
     });
@@ -223,7 +257,8 @@ pub fn use_writing(
             }
         }
     });
-    let mut request = brief_request(persona, first_day(week));
+    let mut request = brief_request(persona, from);
+    request.missing_only = matches!(*instead, Some(ChatInstead::ForMissing { .. }));
     request.piece = piece.and_then(|done| done.piece);
     request.short = *is_short;
     let told = use_query(ListNotes { persona: Some(persona) });
@@ -232,15 +267,17 @@ pub fn use_writing(
     let open = {
         let wish = wish.setter();
         let shortfall = shortfall.setter();
+        let instead = instead.clone();
         Callback::from(move |week: Week| {
             if let Some(close) = &close_panel {
                 close.emit(());
             }
             shortfall.set(None);
+            instead.set(instead.filter(|instead| *instead == ChatInstead::ForWeek));
             wish.set(Wish::Unwritten(week));
         })
     };
-    let main_button = if model.is_some() && piece.is_none() { WRITE } else { COPY };
+    let main_button = if has_chat { COPY } else { WRITE };
     let reopen = open.reform(move |()| {
         platform::focus_when_drawn(main_button);
         Week::This
@@ -259,38 +296,54 @@ pub fn use_writing(
         let cancel = Callback::from(move |()| toaster.run_quietly(CancelDraftWeek { persona: Some(persona) }));
         (!answer.is_busy).then_some(cancel)
     };
-    let waiting = match &model {
+    let waiting = match connected {
         _ if answer.is_busy => t.chat_importing(),
         Some(_) if is_running => t.planning(),
         _ => t.choosing(),
     };
     let unwritten = drafts.iter().filter(|draft| is_untouched(draft) && !draft.topic.is_own()).count();
-    let stopped = run.and_then(|run| run.stopped.as_ref()).filter(|error| is_failure(error) && unwritten > 0);
-    let error = planning.error().or(stopped).filter(|_| !is_running);
+    let stopped = planning.error().or(run.and_then(|run| run.stopped.as_ref()));
+    let stopped = stopped.filter(|_| may_plan && !is_running && !(is_shown && has_chat)).map(|error| {
+        let run = run.filter(|_| planning.error().is_none()).cloned();
+        let from = run.as_ref().map_or(from, |run| run.from);
+        let instead = instead.setter();
+        let wish = wish.setter();
+        let oncopy = Callback::from(move |()| {
+            instead.set(Some(ChatInstead::ForMissing { from }));
+            wish.set(Wish::Unwritten(Week::This));
+            platform::focus_when_drawn(COPY);
+        });
+        let onretry = fill.reform(move |()| (from, DraftedBy::Writer));
+        html! { <Stopped {persona} error={error.clone()} {run} {onretry} oncopy={may_chat.then_some(oncopy)} /> }
+    });
     // an undo takes the drafts away, and then the remarks no longer hold
     let is_written = |post: &PostId| drafts.iter().any(|draft| draft.post == *post && draft.model.is_some());
     let imported = answer.imported.as_ref().filter(|done| done.added.is_empty() || done.added.iter().any(is_written));
     let reports = html! {
         <>
-            if let Some(error) = error { { failure(error, texts) } }
+            { stopped.unwrap_or_default() }
             if let Some(done) = imported { { remarks(done, &drafts, &toaster) }{ left_over(done, texts) } }
         </>
     };
     let is_idle = may_edit && !is_running;
-    let was_refused = run.is_some_and(|run| run.stopped.is_none() && run.done > 0);
+    let was_refused = run.is_some_and(|run| run.step.is_none() && run.stopped.is_none() && run.done > 0);
+    let has_finished = run.is_some_and(|run| run.step == Some(PlanStep::LastLook) && run.done > 0);
     let above = html! {
         <>
             { reports.clone() }
-            if is_idle && unwritten > 0 && model.is_some() {
-                <Notice actions={html! { <Button id="plan-write" icon={Icon::Sparkle} onclick={write.reform(|_: MouseEvent| ())}>{ t.write_them() }</Button> }}>
+            if is_idle && unwritten > 0 && connected.is_some() {
+                <Notice actions={html! { <Button id="plan-write" icon={Icon::Sparkle} onclick={revise.reform(|_: MouseEvent| DraftedBy::Writer)}>{ t.write_them() }</Button> }}>
                     { if was_refused { t.refused(unwritten) } else { t.unwritten(unwritten) } }
                 </Notice>
             }
-            if let Some(short) = short_context.filter(|_| is_idle && model.is_some()) {
+            if let Some(short) = short_context.filter(|_| is_idle && connected.is_some()) {
                 <Notice>{ t.short_context(short.available, short.needed.next_multiple_of(1_000)) }</Notice>
             }
             if let Some(shortfall) = shortfall.filter(|_| is_idle) {
                 <Notice>{ if shortfall == Shortfall::NoTopics { t.few_topics() } else { t.no_more_slots() } }</Notice>
+            }
+            if let Some(connected) = connected.filter(|_| is_idle && has_finished) {
+                <WeeklyOffer {persona} writer={connected.name().to_owned()} />
             }
         </>
     };
@@ -304,8 +357,8 @@ pub fn use_writing(
     let show = sheet.setter().to_callback();
     let ask = show.reform(|()| Some(Sheet::Questions));
     let slots = brief.data.as_ref().filter(|_| brief.error.is_none()).map(|brief| brief.slots.as_slice());
-    let days = days_of(slots.unwrap_or_default(), first_day(week).unwrap_or(today), &drafts);
-    let is_in_week = |draft: &PlannedDraftView| first_day(week).is_none_or(|first| draft.when.local.date() >= first);
+    let days = days_of(slots.unwrap_or_default(), from.unwrap_or(today), &drafts);
+    let is_in_week = |draft: &PlannedDraftView| from.is_none_or(|first| draft.when.local.date() >= first);
     let has_written = ahead().any(|draft| is_in_week(draft));
     let existing = drafts.iter().filter(|draft| has_written && is_in_week(draft)).count();
     let period = days.first().zip(days.last()).map(|(first, last)| match first.date == last.date {
@@ -317,7 +370,7 @@ pub fn use_writing(
         false => period,
     });
     let page = is_shown.then(|| {
-        if assistant.is_none() || has_account.is_none() {
+        if !writer.is_loaded || has_account.is_none() {
             return html! { <Skeleton rows=6 /> };
         }
         let renders = drafts.iter().map(|draft| html! { <Renders key={draft.post.to_string()} post={Some(draft.post)} /> });
@@ -326,8 +379,9 @@ pub fn use_writing(
         html! {
             <>
                 if is_running { { progress(run, waiting, stop.as_ref(), texts) } }
-                <Unwritten {persona} {days} {existing} {request} {brief} {piece} answer={answer.clone()} {model} {is_local_only} {may_plan} {is_running}
-                    shortfall={*shortfall} {reports} onfill={fill.reform(move |()| week)} onask={ask.clone()}
+                <Unwritten {persona} {days} {existing} {request} {brief} {piece} answer={answer.clone()} who={writer.who.clone()} {has_chat} {is_local_only} {may_plan} {is_running}
+                    shortfall={*shortfall} {reports} onwrite={write_week} onfill={fill.reform(move |()| (from, DraftedBy::Rules))} onask={ask.clone()}
+                    onchat={instead.setter().to_callback().reform(|on: bool| on.then_some(ChatInstead::ForWeek))}
                     onshort={is_short.setter().to_callback()} />
             </>
         }
@@ -354,7 +408,8 @@ pub fn use_writing(
     let mut menu = Vec::new();
     if may_plan && !is_shown {
         menu.push(MenuItem::emitting(texts.unwritten_week.reopen(), reopen).icon(Icon::Sparkle));
-        menu.push(MenuItem::emitting(t.fill_slots(), fill.reform(|()| Week::This)).icon(Icon::Queue));
+        let by = if connected.is_some() { DraftedBy::Writer } else { DraftedBy::Rules };
+        menu.push(MenuItem::emitting(t.fill_slots(), fill.reform(move |()| (None, by))).icon(Icon::Queue));
         menu.push(MenuItem::emitting(t.plan_following(), plan_following.clone()).icon(Icon::Calendar));
     }
     if may_plan {
@@ -364,13 +419,14 @@ pub fn use_writing(
         menu.push(MenuItem::emitting(t.told(), show.reform(|()| Some(Sheet::Lessons))).icon(Icon::Idea));
     }
     let onclose = show.reform(|()| None);
-    let dialogs = match *sheet {
+    let open_sheet = match *sheet {
         Some(Sheet::Questions) => html! { <QuestionsDialog {persona} {onclose} /> },
         Some(Sheet::Lessons) => {
             html! { <Dialog open=true title={t.told()} {onclose}><Lessons {persona} {may_edit} /></Dialog> }
         }
         None => Html::default(),
     };
+    let dialogs = html! { <>{ open_sheet }{ writer.dialog.clone() }</> };
     let onpiece = wish.setter().to_callback().reform(move |done: PieceDrafted| match done.written || is_local_only {
         true => Wish::Posts,
         false => Wish::Piece(done),

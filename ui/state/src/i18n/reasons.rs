@@ -107,6 +107,7 @@ impl AssistantTexts {
             ModelFault::PastedRequest => self.fault_pasted_request(),
             ModelFault::PastedOther => self.fault_pasted_other(),
             ModelFault::FailedChecks => self.fault_failed_checks(),
+            ModelFault::NoPosts => self.fault_no_posts(),
             ModelFault::NoFigures => self.fault_no_figures(),
             ModelFault::LongText => self.fault_long_text(),
         }

@@ -50,8 +50,10 @@ async fn get_week_brief(call: &Call, command: GetWeekBrief) -> Result<WeekBrief,
         planner.choose_piece(&short_id(piece)).await?;
     }
     let candidates = planner.candidates(planner.first_day()).await?;
-    let may_go =
-        |entry: &Entry| if entry.proposal.topic.is_own() { entry.is_unwritten() } else { entry.is_untouched() };
+    let may_go: fn(&Entry) -> bool = match command.missing_only {
+        true => Entry::is_unwritten,
+        false => |entry| if entry.proposal.topic.is_own() { entry.is_unwritten() } else { entry.is_untouched() },
+    };
     let mut places = match command.piece {
         Some(_) => planner.piece_places().await?,
         None => planner.places(&days, &candidates, may_go).await?,

@@ -10,7 +10,6 @@ use domain::id::{AccountId, MediaId, PostId};
 use domain::job::plus;
 use domain::mutation::Since;
 use domain::{Mutation, Reject};
-use engine_assistant::ai::bad_request;
 use engine_assistant::ai::conversation::has_capable_model;
 use engine_assistant::ai::jobs::Job;
 use engine_assistant::ai::model::Model;
@@ -36,6 +35,7 @@ async fn draft_week(call: &Call, command: DraftWeek) -> Result<WeekDrafted, ApiE
     let cancellation = run.cancellation();
     let _one_at_a_time = run.planning.lock().await;
     let progress = run.start(engine, persona);
+    progress.report(|progress| progress.from = command.from);
     own::give_accounts(call, persona).await?;
     let accounts = &command.accounts;
     let drafting = Drafting { call, persona, accounts, progress: &progress, cancellation: &cancellation };
@@ -48,9 +48,7 @@ async fn draft_week(call: &Call, command: DraftWeek) -> Result<WeekDrafted, ApiE
     let needs_writer = command.by == Some(DraftedBy::Writer);
     let is_hosted = model.as_ref().is_some_and(|model| !model.local);
     let ending = match ending {
-        Ending::NoPlan if needs_writer && is_hosted => {
-            Ending::Stopped(bad_request(engine.texts().week_plan.writer_no_plan()))
-        }
+        Ending::NoPlan if needs_writer && is_hosted => Ending::Stopped(ModelFault::NoPosts.into()),
         other => other,
     };
     let needs_rules = match ending {

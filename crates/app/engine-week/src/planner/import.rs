@@ -30,7 +30,11 @@ pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&st
     check_accounts(call, &accounts)?;
 
     let mut answer = steps::parse(engine, persona, text, &model).await?;
-    import_answer(call, persona, &accounts, &mut answer, label).await
+    let result = import_answer(call, persona, &accounts, &mut answer, label).await?;
+    if !result.added.is_empty() {
+        Run::of(engine, persona).settle();
+    }
+    Ok(result)
 }
 
 /// The connected writer's answer comes here again with each post that arrives, so every part must be safe to repeat.

@@ -43,10 +43,18 @@ impl Run {
         Cancellation(self.cancelled.subscribe())
     }
 
+    /// Forgets why the last run stopped, because its posts have come another way.
+    pub(super) fn settle(&self) {
+        if let Some(progress) = lock(&self.progress).as_mut() {
+            progress.stopped = None;
+        }
+    }
+
     pub(super) fn start<'a>(&'a self, engine: &'a Engine, persona: PersonaId) -> Progress<'a> {
         let started = PlanRun {
             persona,
             running: true,
+            from: None,
             step: None,
             done: 0,
             total: 0,
