@@ -16,7 +16,7 @@ use domain::id::MediaId;
 use domain::job::plus;
 use domain::post::Card;
 use engine_assistant::ai::model::is_local_only;
-use engine_assistant::ai::{bad_request, voice, writer};
+use engine_assistant::ai::{bad_request, told, voice, writer};
 use engine_assistant::facts::news::{CurrentNews, business_name};
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
@@ -24,7 +24,7 @@ use jiff::ToSpan as _;
 use jiff::civil::Date;
 
 use super::news_import::unread_notes;
-use super::news_items::{instructions, source_of};
+use super::news_items::source_of;
 use super::slots::Place;
 use super::stored::Entry;
 use super::{Planner, REST_S, check_accounts, format_name, persona_of, photos, slots};
@@ -119,6 +119,16 @@ impl Planner {
         let piece = self.piece.as_ref().map(|piece| short_id(piece.id));
         let code = code::for_brief(&persona.map(short_id).unwrap_or_default(), first, piece.as_deref());
         let mut week = Week::new(code, today, brief, self.accounts.clone());
+        // a plan lists them with their days
+        week.persona.style.instructions.clear();
+        week.instructions = self.instructions.iter().filter(|one| !one.days.is_over(first)).cloned().collect();
+        if let Some(persona) = persona
+            && let [main, others @ ..] = told::languages_on(engine, persona, first).await?.as_slice()
+        {
+            week.material_language = self.language.parse().ok();
+            week.persona.language = Some(*main);
+            week.persona.second_language = others.first().copied();
+        }
         (week.site, week.lessons) = (self.website.url.clone(), self.lessons.clone());
         week.is_piece = self.piece.is_some();
         Ok(week)
@@ -134,12 +144,8 @@ impl Planner {
             Some(topic) => vec![Source::new(topic, week.today, (None, None))],
             None => self.sources(candidates, week.today, first).await?,
         };
-        if let Some(persona) = persona {
-            let current = instructions(engine, persona).await?.into_iter().map(|one| one.text);
-            week.instructions = current.filter(|instruction| !instruction.days.is_over(first)).collect();
-            if !week.is_piece {
-                week.notes = unread_notes(engine, persona).await?;
-            }
+        if let Some(persona) = persona.filter(|_| !week.is_piece) {
+            week.notes = unread_notes(engine, persona).await?;
         }
         if !week.notes.is_empty() {
             week.extra_slots = self.urgent_slots(places).iter().map(|slot| slot.when.local).collect();

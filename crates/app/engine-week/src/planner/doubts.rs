@@ -13,6 +13,7 @@ use domain::assist::Warning;
 use domain::document::draft_checks::Finding;
 use domain::post::Content;
 use domain::shown::{self, FileTexts};
+use engine_assistant::ai::told::languages_on;
 use engine_assistant::facts::confirmed::{Quotation, settles};
 use engine_assistant::facts::{fact_conflicts_on, without_news};
 use engine_core::engine::Engine;
@@ -45,7 +46,13 @@ impl Doubts {
             let quotation = Quotation::new(&entry.proposal, entry.planned_at, &entry.post.draft);
             found.retain(|one| !quotation.excuses(one, &facts));
         }
-        let problems = without_news(engine, entry.persona, (&statements, day), entry.proposal.problems.clone()).await?;
+        let mut problems =
+            without_news(engine, entry.persona, (&statements, day), entry.proposal.problems.clone()).await?;
+        if problems.iter().any(|problem| matches!(problem, Problem::Language { .. })) {
+            // the owner may have chosen that language since
+            let chosen = languages_on(engine, entry.persona, day).await?;
+            problems.retain(|problem| !matches!(problem, Problem::Language { found, .. } if chosen.contains(found)));
+        }
         let draft = Current { entry, texts: Vec::from_iter(shown::texts(&entry.post.draft, files)) };
 
         // a contradiction shows the right words, so it replaces a problem

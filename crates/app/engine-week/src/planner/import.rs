@@ -50,14 +50,15 @@ pub(super) async fn import_answer(
     let is_pasted = answer.asked.is_none();
     let run = Run::of(engine, persona);
     let _choosing = run.choosing.lock().await;
-    let mut planner = Planner::new(call, Some(persona), accounts, answer.start(engine)?).await?;
-    if let Some(piece) = answer.piece() {
-        planner.choose_piece(piece).await?;
-    }
     let mut result = WeekImported::default();
     let items = store_items(call, persona, &answer.plan.items, &mut result).await?;
     if is_pasted && answer.plan.posts.is_empty() && !items.are_own {
         return Err(bad_request(engine.texts().week_plan.answer_no_plan()));
+    }
+    // only now, because an instruction may have changed the queues and removed drafts
+    let mut planner = Planner::new(call, Some(persona), accounts, answer.start(engine)?).await?;
+    if let Some(piece) = answer.piece() {
+        planner.choose_piece(piece).await?;
     }
     answer.leave_touched(&planner.history);
     let Assigned { week, posts, missing } = steps::assign(&planner, answer, &mut result).await?;

@@ -21,7 +21,7 @@ use engine_core::errors::bad_field;
 use super::doubts::Doubts;
 use super::findings::Findings;
 use super::stored::{self, Entry};
-use super::{Planner, brief, news_items, persona_of, photos};
+use super::{Planner, brief, persona_of, photos};
 
 /// Tokens of the answer about one draft, with room to spare.
 const DRAFT_TOKENS: u32 = 350;
@@ -107,8 +107,7 @@ async fn at(call: &Call, persona: PersonaId, entries: &[Entry]) -> Result<LastLo
     let today = planner.first_day();
     let mut facts = engine_assistant::facts::stored(engine, persona).await?;
     let business = business_name(engine, persona).await?;
-    let instructions = news_items::instructions(engine, persona).await?;
-    let instructions = instructions.into_iter().map(|one| one.text.text).collect();
+    let instructions = planner.instructions.into_iter().map(|instruction| instruction.text).collect();
     blocking(move || {
         let current = CurrentNews::take(&mut facts, today, &business);
         let news = current.0.into_iter().map(|item| item.reading.source(item.id, item.title));

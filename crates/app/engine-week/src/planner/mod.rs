@@ -14,6 +14,7 @@ mod events;
 mod feedback;
 mod fill;
 mod findings;
+mod frequency;
 mod import;
 mod last_look;
 mod lessons;
@@ -38,6 +39,7 @@ mod reminder;
 mod replace;
 mod runs;
 mod schedule;
+mod settings;
 mod slots;
 pub(crate) mod sources;
 mod steps;
@@ -53,6 +55,7 @@ use domain::document::Typed;
 use domain::document::audience::Audience;
 use domain::document::campaign::Campaign;
 use domain::document::fact::Fact;
+use domain::document::instruction::Instruction;
 use domain::document::planned_draft::{Format, PictureKind, Proposal};
 use domain::document::website::{Website, WebsitePhoto};
 use domain::id::{AccountId, MediaId, PersonaId};
@@ -64,6 +67,7 @@ use domain::{Key, Record, Reject};
 use engine_assistant::ai::bad_request;
 use engine_assistant::ai::jobs::Job;
 use engine_assistant::ai::model::Model;
+use engine_assistant::ai::told;
 use engine_assistant::ai::writer::{Writer, Written};
 use engine_core::dispatch::Call;
 use engine_core::engine::Engine;
@@ -106,6 +110,8 @@ struct Planner {
     /// The scheduled and published posts around that time.
     posts: Vec<Post>,
     lessons: Vec<Lesson>,
+    /// Those that aren't over, oldest first.
+    instructions: Vec<Instruction>,
     /// The photos that the rules may still choose.
     library: Vec<WebsitePhoto>,
     times: Times,
@@ -144,8 +150,10 @@ impl Planner {
         let (mut website, mut history) = (Website::default(), Vec::new());
         let mut times = Times::default();
         let mut choices = Options::default();
+        let mut instructions = Vec::new();
         if let Some(id) = persona {
             choices = reel::remembered(engine, id).await?;
+            instructions.extend(told::instructions(engine, id).await?.into_iter().map(|one| one.text));
             times = Times::read(engine, id).await?;
             website = engine.document::<Website>(Website::id_of(id)).await?.map(|one| one.text).unwrap_or_default();
             history = stored::since(engine, persona, plus(engine.now(), -HISTORY_S)).await?;
@@ -169,6 +177,7 @@ impl Planner {
             history,
             posts,
             lessons,
+            instructions,
             library,
             times,
             piece: None,

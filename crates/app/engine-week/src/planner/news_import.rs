@@ -22,6 +22,7 @@ use engine_core::errors::storage;
 
 use super::news::Reader;
 use super::news_items::{documents, fact_of, may_change_facts, source_of};
+use super::settings;
 use crate::questions::reply_chat::without_chat_marks;
 
 fn for_writer(note: &Typed<OwnerNote>) -> Note {
@@ -81,7 +82,7 @@ pub(super) async fn store_items(
         let given = answered.to_vec();
         let read = blocking(move || items::read(&asked, &given, Some(&reader.language), &reader.business)).await?;
         if let Some(read) = read {
-            stored.sources.extend(store_note(engine, persona, &note, read, result).await?);
+            stored.sources.extend(store_note(call, persona, &note, read, result).await?);
         }
     }
     Ok(stored)
@@ -90,12 +91,13 @@ pub(super) async fn store_items(
 /// The note is marked last, and each step before that is safe to repeat.
 #[boxed::boxed]
 async fn store_note(
-    engine: &Engine,
+    call: &Call,
     persona: PersonaId,
     note: &Typed<OwnerNote>,
     read: ReadNote,
     result: &mut WeekImported,
 ) -> Result<Vec<Source>, ApiError> {
+    let engine = &*call.engine;
     let OwnerNote { text: typed, written, .. } = &note.text;
     let mut sources = Vec::new();
     for (place, item) in read.items {
@@ -113,7 +115,7 @@ async fn store_note(
                 sources.push(source_of(Item { id, title: fact.title, reading: Reading::new(news) }));
             }
             ReadItem::Instruction(days, sets) => {
-                let instruction = Instruction {
+                let mut instruction = Instruction {
                     persona: Some(persona),
                     text,
                     written: *written,
@@ -122,6 +124,7 @@ async fn store_note(
                     is_corrected: false,
                     sets,
                 };
+                settings::follow(call, persona, &mut instruction, result).await?;
                 add(engine, id_of("instruction"), &instruction, result).await?;
             }
         }

@@ -16,6 +16,7 @@ use domain::document::{Body, Document, Typed};
 use domain::id::{DocumentId, PersonaId};
 use domain::job::plus;
 use domain::team::Right;
+use engine_assistant::ai::told::instructions;
 use engine_assistant::facts::news::{Item, business_name};
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
@@ -55,17 +56,10 @@ pub(super) async fn check_rights(engine: &Engine) -> Result<(), ApiError> {
     Ok(())
 }
 
-/// A persona's notes or instructions, oldest first.
+/// A persona's notes, oldest first.
 pub(super) async fn documents<B: Body>(engine: &Engine, persona: PersonaId) -> Result<Vec<Typed<B>>, ApiError> {
     let stored = engine.store.documents_of(B::TYPE.wire(), persona).await.map_err(storage)?;
     Ok(stored.iter().filter_map(Document::read).collect())
-}
-
-/// Those that aren't over, oldest first.
-pub(super) async fn instructions(engine: &Engine, persona: PersonaId) -> Result<Vec<Typed<Instruction>>, ApiError> {
-    let mut all = documents::<Instruction>(engine, persona).await?;
-    all.retain(|one| !one.text.days.is_over(today(engine)));
-    Ok(all)
 }
 
 pub(super) fn instruction_view(id: DocumentId, persona: PersonaId, instruction: Instruction) -> ItemView {

@@ -15,6 +15,7 @@ use domain::document::owner_note::OwnerNote;
 use domain::document::{Body as _, Typed};
 use domain::id::PersonaId;
 use domain::post::PostStatus;
+use engine_assistant::ai::told::instructions;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::{bad_field, storage};
@@ -23,7 +24,7 @@ use jiff::civil::Date;
 
 use super::news::{self, Reader, Reminder, checked_text, own_draft};
 use super::news_correction::{Followed, correct, remove};
-use super::news_items::{Changing, Stored, check_rights, documents, fact_of, instruction_view, instructions, today};
+use super::news_items::{Changing, Stored, check_rights, documents, fact_of, instruction_view, today};
 use super::persona_of;
 use super::stored;
 use crate::questions::reply_chat::day_sent;

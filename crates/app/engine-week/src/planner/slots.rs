@@ -22,7 +22,7 @@ use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan as _};
 
 use super::stored::Entry;
-use super::{DAY_S, Planner};
+use super::{DAY_S, Planner, WEEK_S};
 
 /// A nearer slot would pass before its draft is written and read.
 const LEAD_S: i64 = 30 * 60;
@@ -31,7 +31,7 @@ const SLOTS_MAX: usize = 28;
 /// Without a queue, and until the figures show a better one.
 const USUAL_TIME: Time = time(10, 0, 0, 0);
 /// Without a queue, for accounts that take only videos: few businesses have the photos or the time for one a day.
-const VIDEO_DAYS: [Weekday; 3] = [Weekday::Monday, Weekday::Wednesday, Weekday::Friday];
+pub(super) const VIDEO_DAYS: [Weekday; 3] = [Weekday::Monday, Weekday::Wednesday, Weekday::Friday];
 /// For a post that no slot is left for.
 const EXTRA_TIMES: [Time; 3] = [time(12, 0, 0, 0), time(15, 0, 0, 0), time(18, 0, 0, 0)];
 /// From midnight, so many hours are tried for a post that can't wait.
@@ -107,6 +107,20 @@ impl Planner {
     /// The week's times that have neither a post nor a planned draft, in order.
     #[boxed::boxed]
     pub(super) async fn free_slots(&self, week: &Range<Timestamp>) -> Result<Vec<Slot>, ApiError> {
+        let mut slots = if self.limits().next().is_none() {
+            self.unlimited_slots(week).await?
+        } else {
+            // a limit's whole weeks are looked at, so that the same slots are left for any part of them
+            let start = plus(week.start, -2 * WEEK_S).max(plus(self.call.engine.now(), LEAD_S)).min(week.start);
+            self.within_limits(self.unlimited_slots(&(start..plus(week.end, 2 * WEEK_S))).await?)
+        };
+        slots.retain(|slot| week.contains(&slot.at));
+        slots.truncate(SLOTS_MAX);
+        Ok(slots)
+    }
+
+    #[boxed::boxed]
+    async fn unlimited_slots(&self, week: &Range<Timestamp>) -> Result<Vec<Slot>, ApiError> {
         let accounts = self.account_ids();
         let queues = self.queues().await?;
         let mut slots: Vec<Slot> = if queues.is_empty() { self.daily_slots(week).await } else { Vec::new() };
@@ -129,7 +143,6 @@ impl Planner {
             }
         }
         slots.retain(|slot| week.contains(&slot.at));
-        slots.truncate(SLOTS_MAX);
         Ok(slots)
     }
 
@@ -215,17 +228,21 @@ impl Planner {
         Ok(places)
     }
 
-    fn zone_name(&self) -> String {
+    pub(super) fn zone_name(&self) -> String {
         let of_audience = self.audiences.iter().map(|audience| &audience.zone).find(|zone| !zone.is_empty());
         of_audience.cloned().unwrap_or_else(|| self.call.engine.zone())
+    }
+
+    pub(super) async fn best_time(&self) -> Time {
+        let times = self.call.run(GetBestTimes { zone: Some(self.zone_name()), ..GetBestTimes::default() }).await;
+        times.ok().and_then(|times| Some(times.best.first()?.time)).unwrap_or(USUAL_TIME)
     }
 
     /// One on each day that has no post, at the time that has done best.
     async fn daily_slots(&self, week: &Range<Timestamp>) -> Vec<Slot> {
         let name = self.zone_name();
         let zone = TimeZone::get(&name).unwrap_or(TimeZone::UTC);
-        let times = self.call.run(GetBestTimes { zone: Some(name.clone()), ..GetBestTimes::default() }).await;
-        let time = times.ok().and_then(|times| Some(times.best.first()?.time)).unwrap_or(USUAL_TIME);
+        let time = self.best_time().await;
         let day_of = |at: Timestamp| zone.to_datetime(at).date();
         let taken: Vec<Date> = self.posts.iter().filter_map(|post| Some(day_of(post.schedule.as_ref()?.at))).collect();
         let days = day_of(week.start).series(1.day()).take_while(|day| *day <= day_of(week.end));

@@ -50,6 +50,24 @@ pub fn pasted(posts: &[Post], openings: &[Opening<'_>], written: &[&str]) -> Vec
     posts.iter().zip(outcomes).map(|(post, outcome)| outcome.unwrap_or_else(|| free.other_slot(post))).collect()
 }
 
+/// Drops the posts beyond `count`. News always stays, and then those that have a draft or a slot.
+pub fn keep_first(
+    posts: &mut Vec<Post>,
+    count: usize,
+    is_news: impl Fn(&Post) -> bool,
+    openings: &[Opening<'_>],
+    written: &[&str],
+) {
+    let has_slot = |outcome: Outcome| matches!(outcome, Outcome::Placed(_) | Outcome::Unchanged);
+    let outcomes = pasted(posts, openings, written);
+    let mut ranked = Vec::from_iter(posts.drain(..).zip(outcomes).enumerate());
+    ranked.sort_by_key(|(_, (post, outcome))| (!is_news(post), !has_slot(*outcome)));
+    let news = ranked.iter().filter(|(_, (post, _))| is_news(post)).count();
+    ranked.truncate(count.max(news));
+    ranked.sort_by_key(|(at, _)| *at);
+    posts.extend(ranked.into_iter().map(|(_, (post, _))| post));
+}
+
 /// The openings that no post has taken yet, with their positions.
 struct Free<'a>(Vec<(usize, &'a Opening<'a>)>);
 

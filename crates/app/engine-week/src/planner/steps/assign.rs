@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use assistant::topics::Candidate;
-use assistant::week::assign::{Opening, Outcome, Takes, pasted};
+use assistant::week::assign::{Opening, Outcome, Takes, keep_first, pasted};
 use assistant::week::pasted::polishes;
 use assistant::week::{Post, Source, Week};
 use contract::ApiError;
@@ -13,7 +13,7 @@ use domain::job::{DAY_S, plus};
 use engine_assistant::facts::news::{CurrentNews, business_name};
 use engine_core::engine::Engine;
 use jiff::ToSpan as _;
-use jiff::civil::DateTime;
+use jiff::civil::{Date, DateTime};
 
 use super::Round;
 use super::parse::Answer;
@@ -52,6 +52,10 @@ pub(in crate::planner) async fn assign(
 
     let (rewrites, mut offered): (Vec<Post>, Vec<Post>) =
         answer.plan.posts.iter().cloned().partition(|post| rewrites_own_words(post, &openings));
+    if let Some(count) = number_asked_for(planner, answer) {
+        let is_news = |post: &Post| items.iter().any(|item| post.quotes(&item.topic.source.text));
+        keep_first(&mut offered, count, is_news, &openings, &written);
+    }
     let mut outcomes = pasted(&offered, &openings, &written);
     if answer.asked.as_ref().is_none_or(|asked| asked.round == Round::Whole) {
         add_extra_places(planner, &offered, &items, &mut outcomes, &mut places).await?;
@@ -89,6 +93,21 @@ pub(in crate::planner) async fn assign(
         }
     }
     Ok(Assigned { week: Arc::new(week), posts, missing })
+}
+
+/// The posts a week that this answer has read in a note. Its brief had the slots of the earlier number.
+fn number_asked_for(planner: &Planner, answer: &Answer) -> Option<usize> {
+    let is_stored = |count: &u8| {
+        planner.instructions.iter().any(|one| {
+            one.sets.posts_per_week == Some(*count) && one.days.from.is_none_or(|from| from < plan_end(planner))
+        })
+    };
+    answer.plan.items.iter().rev().filter_map(|item| item.posts_per_week).find(is_stored).map(usize::from)
+}
+
+/// The day after its seven days.
+fn plan_end(planner: &Planner) -> Date {
+    planner.first_day().saturating_add(7.days())
 }
 
 /// The owner's items that aren't over today. A piece's plan has none.
