@@ -76,6 +76,13 @@ pub fn install() -> Result<()> {
     from_npm(&sources.join("mcp"), &folder().join("mcp"), npm_for(&node).arg("--ignore-scripts"), "MCP Inspector")?;
     from_npm(&sources.join("prism"), &folder().join("prism"), npm_for(&node).arg("--ignore-scripts"), "Prism")?;
     from_npm(&sources.join("buffer"), &folder().join("buffer"), npm_for(&node).arg("--ignore-scripts"), "Buffer CLI")?;
+    from_npm(
+        &sources.join("openai"),
+        &folder().join("openai"),
+        npm_for(&node).arg("--ignore-scripts"),
+        "OpenAI's SDK",
+    )?;
+    from_npm(&sources.join("mcpb"), &folder().join("mcpb"), npm_for(&node).arg("--ignore-scripts"), "MCPB tools")?;
     // both are started from the start files beside their lock files
     from_npm(&sources.join("oidc"), &folder().join("oidc"), &mut npm_for(&node), "identity provider")?;
     python(&sources.join("stripe"), &folder().join("stripe-venv"), "localstripe")?;

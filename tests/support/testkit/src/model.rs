@@ -1,10 +1,15 @@
 //! AI models for tests: the real `llama-server` with a tiny model, and a scripted server for faults and exact answers.
+//!
+//! The same scripts play a ChatGPT plan ([`chatgpt`]) and OpenRouter ([`open_router`]).
+
+pub mod chatgpt;
+pub mod open_router;
 
 use std::collections::VecDeque;
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Condvar, Mutex};
 use std::time::Duration;
 
 use jiff::Timestamp;
@@ -37,6 +42,12 @@ pub enum Reply {
     Dropped(String),
     /// The first words, then silence until the client hangs up.
     Stalls(String),
+    /// The first words, then silence until the gate opens, and then the rest of the stream.
+    Held(String, Gate, Box<Self>),
+    /// The first words, then this error object in the stream.
+    Fails(String, Value),
+    /// Chunks of a chat completion, and then the end.
+    Chunks(Vec<Value>),
     /// A status and a body, with its content type.
     Plain(u16, &'static str, String),
     /// A file that honours `Range`. The connection closes after so many bytes of the body.
@@ -50,10 +61,14 @@ impl Reply {
 
     /// One event for each delta, and then the end.
     pub fn deltas(deltas: impl IntoIterator<Item = Value>, finish_reason: &str) -> Self {
-        let last = json!({ "choices": [{ "delta": {}, "finish_reason": finish_reason }], "usage": { "total_tokens": TOKENS } });
-        let chunks = deltas.into_iter().map(|delta| json!({ "choices": [{ "delta": delta }] })).chain([last]);
-        let events: Vec<String> = chunks.map(|chunk| format!("data: {chunk}\n\n")).collect();
-        Self::Plain(200, "text/event-stream", events.concat() + "data: [DONE]\n\n")
+        let chunks = deltas.into_iter().map(|delta| json!({ "choices": [{ "delta": delta }] }));
+        Self::Chunks(chunks.chain([last_chunk(finish_reason)]).collect())
+    }
+
+    /// Streams `first`, and goes on with `rest` once the gate is opened. `rest` is a stream too, and may be held again.
+    pub fn held(first: &str, rest: Self) -> (Self, Gate) {
+        let gate = Gate::default();
+        (Self::Held(first.to_owned(), gate.clone(), Box::new(rest)), gate)
     }
 
     /// Tool calls as OpenAI streams them: the id and the name first, then the arguments in pieces.
@@ -71,7 +86,66 @@ impl Reply {
     }
 
     pub fn error(status: u16, message: &str) -> Self {
-        Self::Plain(status, "application/json", json!({ "error": { "message": message } }).to_string())
+        Self::json(status, &json!({ "error": { "message": message } }))
+    }
+
+    pub fn json(status: u16, body: &Value) -> Self {
+        Self::Plain(status, "application/json", body.to_string())
+    }
+}
+
+fn last_chunk(finish_reason: &str) -> Value {
+    json!({ "choices": [{ "delta": {}, "finish_reason": finish_reason }], "usage": { "total_tokens": TOKENS } })
+}
+
+/// Holds a stream until the test opens it.
+#[derive(Debug, Clone, Default)]
+pub struct Gate(Arc<(Mutex<bool>, Condvar)>);
+
+impl Gate {
+    pub fn open(&self) {
+        let (is_open, changed) = &*self.0;
+        *is_open.lock().unwrap() = true;
+        changed.notify_all();
+    }
+
+    fn wait(&self) {
+        let (is_open, changed) = &*self.0;
+        drop(changed.wait_while(is_open.lock().unwrap(), |is_open| !*is_open));
+    }
+}
+
+/// What a kind of server does by itself, before and beside the script.
+trait Service: Send + Sync + 'static {
+    /// A list or a refusal. `None` for a request that gets the next queued reply.
+    fn answer(&self, request: &Request, state: &Mutex<State>) -> Option<Reply>;
+
+    fn format(&self, _request: &Request) -> Box<dyn Format> {
+        Box::new(Completions)
+    }
+}
+
+/// Turns chunks of a chat completion into the text of a stream.
+trait Format {
+    /// What follows the status line, up to the first chunk.
+    fn start(&mut self) -> String;
+    fn chunk(&mut self, chunk: &Value) -> String;
+    fn end(&mut self) -> String;
+}
+
+struct Completions;
+
+impl Format for Completions {
+    fn start(&mut self) -> String {
+        "content-type: text/event-stream\r\n\r\n".to_owned()
+    }
+
+    fn chunk(&mut self, chunk: &Value) -> String {
+        format!("data: {chunk}\n\n")
+    }
+
+    fn end(&mut self) -> String {
+        "data: [DONE]\n\n".to_owned()
     }
 }
 
@@ -88,6 +162,8 @@ struct State {
 #[derive(Debug)]
 pub struct ScriptedModel {
     pub port: u16,
+    /// The path of its API.
+    base: &'static str,
     state: Arc<Mutex<State>>,
 }
 
@@ -97,13 +173,21 @@ impl ScriptedModel {
     /// # Panics
     /// There is no free port.
     pub fn start() -> Self {
+        Self::serving("/v1", Ollama)
+    }
+
+    fn serving(base: &'static str, service: impl Service) -> Self {
         let state = Arc::<Mutex<State>>::default();
         let shared = Arc::clone(&state);
-        Self { port: listen(move |request, stream| exchange(&request, stream, &shared)), state }
+        Self { port: listen(move |request, stream| exchange(&service, &request, stream, &shared)), base, state }
+    }
+
+    pub fn origin(&self) -> String {
+        format!("http://127.0.0.1:{}", self.port)
     }
 
     pub fn url(&self) -> String {
-        format!("http://127.0.0.1:{}/v1", self.port)
+        format!("{}{}", self.origin(), self.base)
     }
 
     pub fn will(&self, replies: impl IntoIterator<Item = Reply>) {
@@ -135,66 +219,111 @@ impl ScriptedModel {
     }
 }
 
-fn exchange(request: &Request, mut stream: TcpStream, state: &Mutex<State>) -> Option<()> {
+struct Ollama;
+
+impl Service for Ollama {
+    fn answer(&self, request: &Request, state: &Mutex<State>) -> Option<Reply> {
+        let body = match request.path() {
+            "/v1/models" => json!({ "data": [{ "id": "relayed" }, { "id": "tiny" }] }),
+            "/api/tags" => {
+                json!({ "models": [{ "name": "relayed", "remote_host": "https://cloud.example" }, { "name": "tiny" }] })
+            }
+            "/api/ps" => json!({ "models": [{ "name": "tiny" }] }),
+            "/api/show" if request.text().contains("relayed") => json!({ "remote_host": "https://cloud.example" }),
+            "/api/generate" => json!({ "done": true }),
+            "/api/show" => {
+                let context = state.lock().unwrap().context;
+                json!({ "parameters": context.map(|tokens| format!("num_ctx {tokens}")) })
+            }
+            _ => return None,
+        };
+        Some(Reply::json(200, &body))
+    }
+}
+
+fn bearer(request: &Request) -> &str {
+    request.header("authorization").strip_prefix("Bearer ").unwrap_or_default()
+}
+
+fn exchange(service: &dyn Service, request: &Request, mut stream: TcpStream, state: &Mutex<State>) -> Option<()> {
     stream.set_nodelay(true).ok()?;
-    let listing = |body: Value| Reply::Plain(200, "application/json", body.to_string());
-    let reply = match request.path() {
-        "/v1/models" => listing(json!({ "data": [{ "id": "relayed" }, { "id": "tiny" }] })),
-        "/api/tags" => listing(
-            json!({ "models": [{ "name": "relayed", "remote_host": "https://cloud.example" }, { "name": "tiny" }] }),
-        ),
-        "/api/ps" => listing(json!({ "models": [{ "name": "tiny" }] })),
-        "/api/show" if String::from_utf8_lossy(&request.body).contains("relayed") => {
-            listing(json!({ "remote_host": "https://cloud.example" }))
-        }
-        "/api/generate" => listing(json!({ "done": true })),
-        "/api/show" => {
-            let context = state.lock().unwrap().context;
-            listing(json!({ "parameters": context.map(|tokens| format!("num_ctx {tokens}")) }))
-        }
-        _ => {
-            let mut state = state.lock().unwrap();
-            state.requests.push(request.clone());
-            state.replies.pop_front().unwrap_or_else(|| Reply::error(500, "no reply is scripted"))
-        }
-    };
-    let head = |status: u16, headers: String| format!("HTTP/1.1 {status} x\r\nconnection: close\r\n{headers}\r\n\r\n");
-    let (text, pause) = match &reply {
-        Reply::Words(text, pause) => (text, *pause),
-        Reply::Dropped(text) | Reply::Stalls(text) => (text, Duration::ZERO),
+    let reply = service.answer(request, state).unwrap_or_else(|| {
+        let mut state = state.lock().unwrap();
+        state.requests.push(request.clone());
+        state.replies.pop_front().unwrap_or_else(|| Reply::error(500, "no reply is scripted"))
+    });
+    let head = |status: u16| format!("HTTP/1.1 {status} x\r\nconnection: close\r\n");
+    match reply {
         Reply::Plain(status, kind, body) => {
-            return stream.write_all((head(*status, format!("content-type: {kind}")) + body).as_bytes()).ok();
+            stream.write_all(format!("{}content-type: {kind}\r\n\r\n{body}", head(status)).as_bytes()).ok()
         }
         Reply::File(bytes, most) => {
             let from: usize =
                 request.header("range").trim_start_matches("bytes=").trim_end_matches('-').parse().ok()?;
             let (rest, all) = (&bytes[from..], bytes.len());
             let headers = format!("content-length: {}\r\ncontent-range: bytes {from}-{}/{all}", rest.len(), all - 1);
-            return stream.write_all(&[head(206, headers).as_bytes(), &rest[..rest.len().min(*most)]].concat()).ok();
+            let head = format!("{}{headers}\r\n\r\n", head(206));
+            stream.write_all(&[head.as_bytes(), &rest[..rest.len().min(most)]].concat()).ok()
         }
-    };
-    stream.write_all(head(200, "content-type: text/event-stream".to_owned()).as_bytes()).ok()?;
-    for (place, word) in text.split_inclusive(' ').enumerate() {
-        std::thread::sleep(pause);
-        if place == 0 {
-            state.lock().unwrap().first_word_at = Some(now());
+        streamed => {
+            let mut format = service.format(request);
+            stream.write_all((head(200) + &format.start()).as_bytes()).ok()?;
+            Streaming { stream, format, state, has_begun: false }.play(streamed)
         }
-        stream
-            .write_all(format!("data: {}\n\n", json!({ "choices": [{ "delta": { "content": word } }] })).as_bytes())
-            .ok()?;
     }
-    match reply {
-        Reply::Stalls(_) => {
-            stream.set_read_timeout(None).ok()?;
-            let _ = stream.read(&mut [0]);
-            state.lock().unwrap().hang_ups += 1;
-            Some(())
+}
+
+struct Streaming<'a> {
+    stream: TcpStream,
+    format: Box<dyn Format>,
+    state: &'a Mutex<State>,
+    has_begun: bool,
+}
+
+impl Streaming<'_> {
+    fn play(mut self, reply: Reply) -> Option<()> {
+        match reply {
+            Reply::Words(text, pause) => {
+                self.words(&text, pause)?;
+                self.play(Reply::deltas([], "stop"))
+            }
+            Reply::Chunks(chunks) => {
+                chunks.iter().try_for_each(|chunk| self.send(chunk))?;
+                self.stream.write_all(self.format.end().as_bytes()).ok()
+            }
+            Reply::Dropped(text) => self.words(&text, Duration::ZERO),
+            Reply::Stalls(text) => {
+                self.words(&text, Duration::ZERO)?;
+                self.stream.set_read_timeout(None).ok()?;
+                let _ = self.stream.read(&mut [0]);
+                self.state.lock().unwrap().hang_ups += 1;
+                Some(())
+            }
+            Reply::Held(text, gate, rest) => {
+                self.words(&text, Duration::ZERO)?;
+                gate.wait();
+                self.play(*rest)
+            }
+            Reply::Fails(text, error) => {
+                self.words(&text, Duration::ZERO)?;
+                self.send(&json!({ "error": error }))
+            }
+            Reply::Plain(..) | Reply::File(..) => panic!("only a stream can follow a gate"),
         }
-        Reply::Words(..) => {
-            let last =
-                json!({ "choices": [{ "delta": {}, "finish_reason": "stop" }], "usage": { "total_tokens": TOKENS } });
-            stream.write_all(format!("data: {last}\n\ndata: [DONE]\n\n").as_bytes()).ok()
+    }
+
+    fn words(&mut self, text: &str, pause: Duration) -> Option<()> {
+        for word in text.split_inclusive(' ') {
+            std::thread::sleep(pause);
+            if !std::mem::replace(&mut self.has_begun, true) {
+                self.state.lock().unwrap().first_word_at = Some(now());
+            }
+            self.send(&json!({ "choices": [{ "delta": { "content": word } }] }))?;
         }
-        _ => Some(()),
+        Some(())
+    }
+
+    fn send(&mut self, chunk: &Value) -> Option<()> {
+        self.stream.write_all(self.format.chunk(chunk).as_bytes()).ok()
     }
 }
