@@ -241,6 +241,7 @@ fault-login-ended = Die Anmeldung bei Ihrer KI ist abgelaufen. Melden Sie sich e
 fault-sign-in-declined = Die Anmeldung wurde im Browser abgelehnt. Es wurde nichts geändert.
 fault-sign-in-failed = Die Anmeldung ließ sich nicht bestätigen. Versuchen Sie es erneut.
 fault-no-private-model = Zurzeit darf jedes kostenlose Modell bei OpenRouter Ihren Text speichern oder damit trainieren. Erlauben Sie das, oder wählen Sie eine andere KI.
+fault-daily-limit = Die kostenlosen Anfragen bei OpenRouter sind für heute aufgebraucht. Versuchen Sie es morgen erneut, oder nutzen Sie Kopieren und Einfügen.
 fault-no-free-model = Zurzeit hat OpenRouter kein kostenloses Modell, das Bilder sehen kann. Versuchen Sie es später erneut, oder wählen Sie eine andere KI.
 fault-no-background-use = Ihre KI darf nicht im Hintergrund arbeiten. Erlauben Sie es in den Einstellungen unter KI.
 fault-not-your-request = Ihr ChatGPT-Abo gilt nur für Ihre eigenen Anfragen, und diese hat jemand anderes ausgelöst. Nutzen Sie dafür einen API-Schlüssel oder ein lokales Modell.

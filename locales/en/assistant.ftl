@@ -274,6 +274,7 @@ fault-login-ended = Your writer’s login has ended. Sign in again, or copy and 
 fault-sign-in-declined = The sign-in was declined in the browser. Nothing was changed.
 fault-sign-in-failed = The sign-in couldn’t be confirmed. Try again.
 fault-no-private-model = Right now, every free model at OpenRouter may keep your text or train on it. Allow that, or choose another writer.
+fault-daily-limit = Today’s free requests at OpenRouter are used up. Try again tomorrow, or copy and paste instead.
 fault-no-free-model = Right now, OpenRouter has no free model that can see pictures. Try again later, or choose another writer.
 fault-no-background-use = Your writer may not work in the background. Allow it in Settings, under AI.
 fault-not-your-request = Your ChatGPT plan is only for your own requests, and somebody else caused this one. Use an API key or a local model for it.

@@ -2,7 +2,7 @@ use std::env::consts::EXE_SUFFIX;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
-use engine::ports::{CommandLine, Power, Programs};
+use engine::ports::{CommandLine, Power, Programs, WriterPorts};
 
 /// Folders in which people's package managers put programs, and which a program that was started by a click does not have on its
 /// path.

@@ -15,6 +15,7 @@ use engine_core::engine::Engine;
 use engine_core::errors::storage as stored;
 use engine_core::texts::AutomationsTexts;
 
+use crate::features::model::cause;
 use crate::storage::{self, StoredRun};
 use crate::{Rule, outside, retry, timing, views};
 
@@ -105,7 +106,7 @@ async fn awaited_computer(engine: &Engine, rule: &Rule, run: &Run) -> Result<Opt
             if step.uses_model()
                 && run.detail.is_empty()
                 && run.lease.is_none()
-                && !has_model(engine, rule.text.persona).await =>
+                && !cause(engine, &rule.text, rule.state.owner).scope(has_model(engine, rule.text.persona)).await =>
         {
             AutomationsTexts::awaits_assistant_computer
         }

@@ -12,12 +12,11 @@ use domain::document::trend_source::TrendSource;
 use domain::id::DocumentId;
 use domain::network::inbox::{Action, MessageKind};
 use domain::post::{Content, Draft};
-use engine_assistant::ai::model::has_model;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::texts::AutomationsTexts;
 
-use crate::features::inbox;
+use crate::features::{inbox, model};
 use crate::{accounts, drafts, level, outside, persona, timing};
 
 #[handler]
@@ -234,9 +233,13 @@ impl Review<'_> {
     /// `draft` stands for the post that the earlier steps made.
     async fn check_step(&mut self, step: &Step, draft: &mut Draft) -> Result<(), ApiError> {
         let (engine, rule) = (self.engine, self.rule);
-        if step.uses_model() && self.runs_here && !has_model(engine, rule.persona).await {
+        let cause = model::cause(engine, rule, engine.person);
+        if step.uses_model()
+            && self.runs_here
+            && let Some(sentence) = cause.scope(model::why_missing(engine, rule.persona, self.t.no_model())).await
+        {
             // in a team, another computer may have one
-            self.add(Kind::NoModel, engine.team.is_none(), self.t.no_model());
+            self.add(Kind::NoModel, engine.team.is_none(), sentence);
         }
         match step {
             Step::Draft { template } => {

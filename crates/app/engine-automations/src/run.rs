@@ -17,6 +17,7 @@ use engine_planning::posts::policies::review_needed;
 use jiff::Timestamp;
 use uuid::Uuid;
 
+use crate::features::model::cause;
 use crate::features::{inbox, week_plan};
 use crate::{Rule, Runner, Submitted, cut, date, drafts, keep, managed, outside, storage, submit, timing};
 
@@ -137,7 +138,7 @@ impl Runner {
             let turn = Turn { engine, rule: &rule, id, run: &run, device };
             let effect = match plus(run.since, MAX_AGE_S) < now {
                 true => Err(Halt::Ends(Outcome::Stopped, Why::Expired)),
-                false => Box::pin(self.step(turn)).await,
+                false => cause(engine, &rule.text, rule.state.owner).scope(Box::pin(self.step(turn))).await,
             };
             let done = match effect {
                 Ok(effect) => turn.submit(effect).await,

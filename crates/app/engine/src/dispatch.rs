@@ -4,6 +4,7 @@
 use contract::personas::{FOR_PERSONA, follows_persona};
 use contract::program::ChangeSettings;
 use contract::{ApiError, Code, Command};
+use engine_assistant::ai::cause::Cause;
 use engine_core::dispatch::{Answer, Call, Handle, read};
 use engine_core::settings;
 use serde_json::Value;
@@ -39,7 +40,7 @@ pub(crate) async fn by_name(call: &Call, name: &str, mut body: Value) -> Result<
         };
     }
     let (access, start): (_, Start) = contract::commands!(dispatch);
-    engine_core::outdated::with_held_posts(call.guard(name, access, start(call, body)?)).await
+    Cause::User.scope(engine_core::outdated::with_held_posts(call.guard(name, access, start(call, body)?))).await
 }
 
 type Start = fn(&Call, Value) -> Result<Answer<'_, String>, ApiError>;

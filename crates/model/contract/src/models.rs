@@ -381,6 +381,8 @@ pub enum ModelFault {
         "Right now, OpenRouter has no free model that can see pictures. Try again later, or choose another writer."
     )]
     NoFreeModel,
+    #[error("Today’s free requests at OpenRouter are used up. Try again tomorrow, or copy and paste instead.")]
+    DailyLimit,
     #[error("Your writer may not work in the background. Allow it in Settings, under AI.")]
     NoBackgroundUse,
     #[error(
@@ -403,7 +405,7 @@ impl From<ModelFault> for ApiError {
             F::ContextFull | F::UnknownModel | F::NoVision | F::Refused | F::DidNotStart => Code::ModelFailed,
             F::Blocked | F::NotChat | F::NoTools | F::OnlyThinking => Code::ModelFailed,
             F::BadAnswer | F::Checksum | F::FailedChecks | F::NoPosts => Code::BadAnswer,
-            F::PlanLimit => Code::RateLimited,
+            F::PlanLimit | F::DailyLimit => Code::RateLimited,
             F::PlanNotEligible | F::PlanNotGranted | F::LoginEnded => Code::WrongCredentials,
             F::SignInDeclined | F::SignInFailed => Code::SignInEnded,
             F::NoPrivateModel | F::NoFreeModel => Code::ModelFailed,

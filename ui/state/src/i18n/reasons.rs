@@ -98,6 +98,7 @@ impl AssistantTexts {
             ModelFault::SignInDeclined => self.fault_sign_in_declined(),
             ModelFault::SignInFailed => self.fault_sign_in_failed(),
             ModelFault::NoPrivateModel => self.fault_no_private_model(),
+            ModelFault::DailyLimit => self.fault_daily_limit(),
             ModelFault::NoFreeModel => self.fault_no_free_model(),
             ModelFault::NoBackgroundUse => self.fault_no_background_use(),
             ModelFault::NotYourRequest => self.fault_not_your_request(),

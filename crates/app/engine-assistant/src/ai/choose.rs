@@ -10,6 +10,7 @@ use contract::models::{
 };
 use contract::program::Saved;
 use contract::vault::Secret;
+use contract::writers::{Way, Writer};
 use domain::document::model_policy::ModelPolicy;
 use domain::post::Draft;
 use engine_core::dispatch::{Call, handler};
@@ -20,6 +21,7 @@ use llm::{Endpoint, PRESETS, llama};
 
 use super::config::{self, Choice};
 use super::model::Model;
+use super::sign_in::{chatgpt, openrouter};
 use super::{State, bad_request, brief, failure, install, usage};
 
 const KEY_MAX: usize = 1_024;
@@ -29,8 +31,10 @@ const PORTS_MAX: usize = 10;
 async fn get_assistant(call: &Call, _: GetAssistant) -> Result<Assistant, ApiError> {
     let engine = &*call.engine;
     let (config, state) = (config::read(engine).await?, State::of(engine));
-    let model = match config.choice.as_ref().filter(|_| !engine.is_assistant_off()) {
-        Some(choice) => Some(view(engine, choice).await?),
+    // pasting contacts nothing, so the sample can have it too
+    let choice = config.choice.as_ref().filter(|choice| !engine.is_assistant_off() || **choice == Choice::Paste);
+    let model = match choice {
+        Some(choice) => view(engine, choice).await?,
         None => None,
     };
     let policies = engine.documents::<ModelPolicy>().await?;
@@ -38,6 +42,7 @@ async fn get_assistant(call: &Call, _: GetAssistant) -> Result<Assistant, ApiErr
         policies.iter().filter(|policy| policy.text.local_only).map(|policy| policy.text.persona).collect();
     Ok(Assistant {
         model,
+        writer: choice.map(|choice| writer(engine, choice)).transpose()?,
         tokens_used: usage::tokens_this_month(engine).await?,
         monthly_tokens: config.monthly_tokens,
         timeout_s: config.timeout_s,
@@ -59,22 +64,44 @@ async fn get_assistant(call: &Call, _: GetAssistant) -> Result<Assistant, ApiErr
     })
 }
 
-async fn view(engine: &Engine, choice: &Choice) -> Result<ModelView, ApiError> {
+async fn view(engine: &Engine, choice: &Choice) -> Result<Option<ModelView>, ApiError> {
     Ok(match choice {
         Choice::Endpoint { url, model, local } => {
-            let host = url::Url::parse(url).ok().and_then(|url| url.host_str().map(str::to_owned)).unwrap_or_default();
-            let has_key = config::has_key(engine, url).await?;
-            ModelView { name: model.clone(), url: url.clone(), host, local: *local, has_key }
+            Some(ModelView { local: *local, has_key: config::has_key(engine, url).await?, ..remote_view(url, model) })
         }
         Choice::File { name, .. } => {
-            ModelView { name: name.clone(), url: String::new(), host: String::new(), local: true, has_key: false }
+            Some(ModelView { name: name.clone(), url: String::new(), host: String::new(), local: true, has_key: false })
         }
+        Choice::Chatgpt(plan) => Some(chatgpt::view(engine, plan)),
+        Choice::Openrouter(free) => free.model.as_ref().map(|model| remote_view(&free.url, model)),
+        Choice::Paste => None,
+    })
+}
+
+pub(super) fn remote_view(url: &str, model: &str) -> ModelView {
+    let host = url::Url::parse(url).ok().and_then(|url| url.host_str().map(str::to_owned)).unwrap_or_default();
+    ModelView { name: model.to_owned(), url: url.to_owned(), host, local: false, has_key: false }
+}
+
+fn writer(engine: &Engine, choice: &Choice) -> Result<Writer, ApiError> {
+    let background = choice.allows_background();
+    let plain = |way| Writer { way, account: None, login_ended: false, background, allow_retention: false };
+    Ok(match choice {
+        Choice::Endpoint { .. } | Choice::File { .. } => plain(Way::Model),
+        Choice::Chatgpt(plan) => {
+            let login_ended = chatgpt::has_ended(engine, plan)?;
+            Writer { account: plan.account.clone(), login_ended, ..plain(Way::Chatgpt) }
+        }
+        Choice::Openrouter(free) => {
+            Writer { login_ended: free.login_ended, allow_retention: free.allow_retention, ..plain(Way::Openrouter) }
+        }
+        Choice::Paste => plain(Way::Paste),
     })
 }
 
 pub(super) async fn choose(engine: &Engine, choice: Choice) -> Result<ModelView, ApiError> {
     config::choose(engine, Some(choice.clone())).await?;
-    view(engine, &choice).await
+    Ok(view(engine, &choice).await?.ok_or(ModelFault::NotChosen)?)
 }
 
 /// Refuses a key that one provider issued if `endpoint` is another provider's.
@@ -99,6 +126,10 @@ pub(super) fn listed(listing: Listing) -> Vec<ListedModel> {
         .collect()
 }
 
+fn remote_models(names: Vec<String>) -> Models {
+    Models { models: names.into_iter().map(|name| ListedModel { name, local: false, recommended: false }).collect() }
+}
+
 #[handler]
 async fn list_models(call: &Call, command: ListModels) -> Result<Models, ApiError> {
     let engine = &*call.engine;
@@ -108,7 +139,9 @@ async fn list_models(call: &Call, command: ListModels) -> Result<Models, ApiErro
         Some(Choice::File { name, .. }) => {
             return Ok(Models { models: vec![ListedModel { name, local: true, recommended: false }] });
         }
-        None => return Ok(Models::default()),
+        Some(Choice::Chatgpt(plan)) => return chatgpt::models(engine, &plan).await.map(remote_models),
+        Some(Choice::Openrouter(free)) => return openrouter::models(engine, &free).await.map(remote_models),
+        Some(Choice::Paste) | None => return Ok(Models::default()),
     };
     let endpoint = config::endpoint(engine, &url)?;
     let endpoint = match typed_key(command.key.as_ref(), &endpoint)? {

@@ -15,6 +15,7 @@ use sha2::{Digest, Sha256};
 use uuid::Uuid;
 use zeroize::Zeroizing;
 
+use super::sign_in::{chatgpt, openrouter};
 use super::{State, failure};
 
 const SETTING: &str = "assistant";
@@ -59,11 +60,32 @@ impl Default for Config {
 pub(super) enum Choice {
     Endpoint { url: String, model: String, local: bool },
     File { name: String, weights: PathBuf, projector: Option<PathBuf> },
+    Chatgpt(chatgpt::Plan),
+    Openrouter(openrouter::Free),
+    Paste,
 }
 
 impl Choice {
     pub(super) const fn is_local(&self) -> bool {
         matches!(self, Self::File { .. } | Self::Endpoint { local: true, .. })
+    }
+
+    /// Whether rules and timers may use it. Only a sign-in needs consent for that.
+    pub(super) const fn allows_background(&self) -> bool {
+        match self {
+            Self::Endpoint { .. } | Self::File { .. } => true,
+            Self::Chatgpt(plan) => plan.background,
+            Self::Openrouter(free) => free.background,
+            Self::Paste => false,
+        }
+    }
+
+    /// The URL whose key it uses.
+    fn key_url(&self) -> Option<&str> {
+        match self {
+            Self::Endpoint { url, .. } | Self::Openrouter(openrouter::Free { url, .. }) => Some(url),
+            Self::File { .. } | Self::Chatgpt(_) | Self::Paste => None,
+        }
     }
 }
 
@@ -146,18 +168,22 @@ pub(super) async fn save_key(engine: &Engine, url: &str, key: &str) -> Result<()
     keeper.store.put_credential(&row).await.map_err(storage)
 }
 
-/// Stores the choice, and removes what the one before left: its key and its process.
+/// Stores the choice, and removes what the one before left: its key, its login and its process.
 #[boxed::boxed]
 pub(super) async fn choose(engine: &Engine, choice: Option<Choice>) -> Result<(), ApiError> {
     let (mut before, keeper) = (choice.clone(), engine.model_owner());
     change(engine, |config| std::mem::swap(&mut config.choice, &mut before)).await?;
-    match (before, &choice) {
-        (Some(Choice::Endpoint { url: old, .. }), Some(Choice::Endpoint { url, .. })) if old == *url => {}
-        (Some(Choice::Endpoint { url, .. }), _) => {
-            keeper.store.delete_credential(slot(&url)).await.map_err(storage)?;
-        }
-        (Some(Choice::File { .. }), _) => keeper.state::<super::State>().runtime.stop().await,
-        (None, _) => {}
+    // a browser that comes back later must not overrule this choice
+    State::of(engine).sign_ins.cancel_waiting(|_| true);
+    let kept = choice.as_ref().and_then(Choice::key_url);
+    if let Some(url) = before.as_ref().and_then(Choice::key_url).filter(|url| Some(*url) != kept) {
+        keeper.store.delete_credential(slot(url)).await.map_err(storage)?;
+    }
+    if matches!(before, Some(Choice::File { .. })) {
+        State::of(engine).runtime.stop().await;
+    }
+    if !matches!(choice, Some(Choice::Chatgpt(_))) {
+        chatgpt::sign_out(engine).await?;
     }
     Ok(())
 }

@@ -31,7 +31,8 @@ fn with_incapable<T>(engine: &Engine, work: impl FnOnce(&mut BTreeSet<String>) -
 /// Whether a model is chosen that is worth asking. Contacts nothing.
 pub async fn has_capable_model(engine: &Engine) -> Result<bool, ApiError> {
     let name = match config::read(engine).await?.choice {
-        None => return Ok(false),
+        None | Some(Choice::Paste) => return Ok(false),
+        Some(Choice::Chatgpt(_) | Choice::Openrouter(_)) => return Ok(true),
         Some(Choice::File { weights, .. }) if weights.metadata().is_ok_and(|file| file.len() < WEIGHTS_MIN) => {
             return Ok(false);
         }

@@ -13,6 +13,7 @@ mod model_setup;
 mod rating;
 pub mod reply;
 mod runtime;
+mod sign_in;
 mod speech;
 pub mod suggest;
 pub mod text_models;
@@ -35,6 +36,7 @@ pub(crate) struct State {
     connections: Connections,
     jobs: jobs::Jobs,
     runtime: runtime::Runtime,
+    sign_ins: sign_in::SignIns,
     text_models: text_models::TextModels,
 }
 
@@ -58,12 +60,17 @@ pub fn failure(error: Error) -> ApiError {
         Error::NotAllowed(_) => ModelFault::NotAllowed,
         Error::Unreachable(_) => ModelFault::Unreachable,
         Error::Slow => ModelFault::Slow,
-        Error::BadKey(_) | Error::LoginEnded(_) => ModelFault::BadKey,
-        Error::RateLimited(_) | Error::PlanUsedUp(_) | Error::DailyLimit(_) => ModelFault::RateLimited,
+        Error::BadKey(_) => ModelFault::BadKey,
+        Error::RateLimited(_) => ModelFault::RateLimited,
         Error::WorkspaceKey(_) => ModelFault::WorkspaceKey,
         Error::NoCredit(_) => ModelFault::NoCredit,
+        Error::PlanUsedUp(_) => ModelFault::PlanLimit,
+        Error::PlanIneligible(_) => ModelFault::PlanNotEligible,
+        Error::LoginEnded(_) => ModelFault::LoginEnded,
+        Error::DataPolicy(_) => ModelFault::NoPrivateModel,
+        Error::DailyLimit(_) => ModelFault::DailyLimit,
         Error::Blocked(_) => ModelFault::Blocked,
-        Error::Forbidden(_) | Error::PlanIneligible(_) | Error::DataPolicy(_) => ModelFault::Forbidden,
+        Error::Forbidden(_) => ModelFault::Forbidden,
         Error::NotChat(_) => ModelFault::NotChat,
         Error::Interrupted => ModelFault::Interrupted,
         Error::ContextFull(_) => ModelFault::ContextFull,

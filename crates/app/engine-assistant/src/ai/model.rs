@@ -1,4 +1,5 @@
-//! The chosen model, ready for requests. Every request passes the local-only rule and the monthly limit here.
+//! The chosen model, ready for requests. Every request passes the local-only rule, the rule about its [`Cause`] and the monthly
+//! limit here.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -14,8 +15,10 @@ use llm::llama::{self, Launch, Server};
 use llm::tool_calls::ToolDefinition;
 use llm::{Answer, Endpoint, Message, Role, estimate_tokens};
 
+use super::cause::Cause;
 use super::config::{self, Choice, Config};
 use super::jobs::Job;
+use super::sign_in::{chatgpt, openrouter};
 use super::{State, failure, usage};
 
 /// Further tokens for a model that thinks although it was asked not to, or for longer than usual.
@@ -34,12 +37,29 @@ pub struct Model {
     monthly_tokens: u64,
     /// 0 until an answer has needed it.
     room_to_think: AtomicU32,
-    _process: Option<Arc<Server>>,
+    access: Access,
 }
 
-/// Whether a model is chosen and allowed for this persona. Contacts nothing.
+/// What a request needs besides the endpoint.
+#[derive(Debug)]
+enum Access {
+    Direct,
+    /// Keeps `llama-server` running.
+    Process {
+        _server: Arc<Server>,
+    },
+    Chatgpt(chatgpt::Plan),
+    Openrouter,
+}
+
+/// Whether a model is chosen and allowed for this persona and the current [`Cause`]. Contacts nothing.
 pub async fn has_model(engine: &Engine, persona: Option<PersonaId>) -> bool {
-    allowed_choice(engine, persona).await.is_ok()
+    require_model(engine, persona).await.is_ok()
+}
+
+/// As [`has_model`], with the reason if there is none.
+pub async fn require_model(engine: &Engine, persona: Option<PersonaId>) -> Result<(), ApiError> {
+    allowed_choice(engine, persona).await.map(drop)
 }
 
 pub async fn is_local_only(engine: &Engine, persona: Option<PersonaId>) -> Result<bool, ApiError> {
@@ -49,11 +69,16 @@ pub async fn is_local_only(engine: &Engine, persona: Option<PersonaId>) -> Resul
 
 pub(super) async fn allowed_choice(engine: &Engine, persona: Option<PersonaId>) -> Result<Choice, ApiError> {
     config::require_on(engine)?;
-    let choice = config::read(engine).await?.choice.ok_or(ModelFault::NotChosen)?;
+    let choice =
+        config::read(engine).await?.choice.filter(|choice| *choice != Choice::Paste).ok_or(ModelFault::NotChosen)?;
     if !choice.is_local() && is_local_only(engine, persona).await? {
         return Err(ModelFault::LocalOnly.into());
     }
-    Ok(choice)
+    match Cause::current() {
+        Cause::Other if matches!(choice, Choice::Chatgpt(_)) => Err(ModelFault::NotYourRequest.into()),
+        Cause::Other | Cause::Background if !choice.allows_background() => Err(ModelFault::NoBackgroundUse.into()),
+        _ => Ok(choice),
+    }
 }
 
 impl Model {
@@ -63,24 +88,33 @@ impl Model {
         engine.require_feature(domain::plan::Feature::Assistant).await?;
         usage::within_limit(engine, config.monthly_tokens).await?;
         let local = choice.is_local();
-        let (name, endpoint, process) = match choice {
+        let (name, endpoint, access) = match choice {
             Choice::Endpoint { url, model, .. } => {
                 let endpoint = config::with_stored_key(engine, config::endpoint(engine, &url)?).await?;
                 // the name may have been pointed at a cloud model since it was chosen
                 if is_local_only(engine, persona).await? && !endpoint.is_local(&model).await.map_err(failure)? {
                     return Err(ModelFault::LocalOnly.into());
                 }
-                (model, Box::pin(State::of(engine).connections.identify(endpoint)).await, None)
+                (model, Box::pin(State::of(engine).connections.identify(endpoint)).await, Access::Direct)
             }
             Choice::File { weights, .. } if !llama::is_gguf(&weights) => return Err(ModelFault::NotGguf.into()),
             Choice::File { name, weights, projector } => {
                 let program = config::llama_server(engine, &config).ok_or(ModelFault::NoRuntime)?;
                 let server = State::of(engine).runtime.acquire(engine, Launch { program, weights, projector }).await?;
-                (name, server.endpoint.clone(), Some(server))
+                (name, server.endpoint.clone(), Access::Process { _server: server })
             }
+            Choice::Chatgpt(plan) => {
+                let name = chatgpt::pick_model(engine, &plan).await?;
+                (name, chatgpt::endpoint(engine)?, Access::Chatgpt(plan))
+            }
+            Choice::Openrouter(free) => {
+                let name = openrouter::pick_model(engine, &free).await?;
+                (name, openrouter::endpoint(engine, &free).await?, Access::Openrouter)
+            }
+            Choice::Paste => return Err(ModelFault::NotChosen.into()),
         };
         engine.use_ai_request().await?;
-        Ok(Self { _process: process, ..Self::new(name, endpoint, local, &config) })
+        Ok(Self { access, ..Self::new(name, endpoint, local, &config) })
     }
 
     fn new(name: String, endpoint: Endpoint, local: bool, config: &Config) -> Self {
@@ -93,7 +127,7 @@ impl Model {
             timeout,
             monthly_tokens,
             room_to_think: AtomicU32::new(0),
-            _process: None,
+            access: Access::Direct,
         }
     }
 
@@ -164,10 +198,17 @@ impl Model {
             let clock = Arc::clone(&clock);
             async move { clock.sleep(pause).await }
         });
+        let chat = |endpoint: Endpoint| async move {
+            endpoint.chat_with_tools(&self.name, messages, &self.tools, max_tokens, self.timeout, on_text).await
+        };
         // logged while the model works: a cancelled request counts too, and the first word doesn't wait for the disk
         let (answer, logged) = tokio::join!(
             Box::pin(job.run(async {
-                Ok(endpoint.chat_with_tools(&self.name, messages, &self.tools, max_tokens, self.timeout, on_text).await)
+                match &self.access {
+                    Access::Direct | Access::Process { .. } => Ok(chat(endpoint).await),
+                    Access::Chatgpt(plan) => chatgpt::send(engine, plan, &endpoint, chat).await,
+                    Access::Openrouter => openrouter::noted(engine, chat(endpoint).await).await,
+                }
             })),
             Box::pin(entry.log(engine, self, &transcript, estimate)),
         );

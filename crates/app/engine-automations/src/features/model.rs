@@ -1,8 +1,13 @@
 //! The assistant's part in a rule. The model gets one item as data, has no tools, and returns only text.
 
 use contract::assistant::{Source, SuggestText, Suggestions, Task};
+use contract::models::ModelFault;
+use domain::automation::Trigger;
+use domain::document::automation::Automation;
+use domain::id::{PersonId, PersonaId};
 use domain::post::{Content, Draft};
-use engine_assistant::ai::model::has_model;
+use engine_assistant::ai::cause::Cause;
+use engine_assistant::ai::model::{has_model, require_model};
 use engine_assistant::ai::suggest::suggest;
 use engine_core::engine::Engine;
 
@@ -12,9 +17,35 @@ pub(crate) async fn is_set_up(engine: &Engine) -> bool {
     has_model(engine, None).await
 }
 
+/// Who causes the requests of a rule that `owner` switched on.
+pub(crate) fn cause(engine: &Engine, rule: &Automation, owner: PersonId) -> Cause {
+    let is_own_doing = match rule.when {
+        Trigger::Schedule { .. } | Trigger::EmptySlot { .. } | Trigger::Trend => true,
+        Trigger::Feed { own, .. } => own,
+        // in a team, it may be a colleague's post
+        Trigger::PostApproved | Trigger::PostPublished | Trigger::PostFailed => engine.team.is_none(),
+        Trigger::Engagement { .. } | Trigger::Message { .. } | Trigger::Webhook { .. } => false,
+    };
+    if is_own_doing && owner == engine.person { Cause::Background } else { Cause::Other }
+}
+
+/// Why the current [`Cause`] has no model, if it has none. `not_set_up` is the sentence for the usual reason.
+pub(crate) async fn why_missing(
+    engine: &Engine,
+    persona: Option<PersonaId>,
+    not_set_up: &'static str,
+) -> Option<&'static str> {
+    Some(match require_model(engine, persona).await.err()?.model {
+        Some(ModelFault::NoBackgroundUse) => engine.texts().automations.model_needs_consent(),
+        Some(ModelFault::NotYourRequest) => engine.texts().automations.model_not_for_others(),
+        _ => not_set_up,
+    })
+}
+
 async fn ask(turn: Turn<'_>, draft: &mut Draft, request: SuggestText) -> Result<Suggestions, Halt> {
-    if !has_model(turn.engine, draft.persona).await {
-        return Err(Halt::NotHere(turn.engine.texts().automations.model_not_set_up()));
+    let not_set_up = turn.engine.texts().automations.model_not_set_up();
+    if let Some(sentence) = why_missing(turn.engine, draft.persona, not_set_up).await {
+        return Err(Halt::NotHere(sentence));
     }
     turn.claim().await?;
     let accounts = draft.targets.iter().map(|target| target.account).collect();
