@@ -1,21 +1,26 @@
 //! Sendoff's own work for a week: a persona from a website, three networks, and a writer that answers at once.
 
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 use testkit::Device;
+use testkit::model::{Reply, ScriptedModel};
 use testkit::sites::Site;
 
 use crate::row;
 
 /// Characters of the extra facts. Ten times as many still fit into one fact.
 const TEXT: usize = 24_000;
+const PATIENCE: Duration = Duration::from_secs(60);
+const POLL: Duration = Duration::from_millis(50);
 
 pub fn measure() {
     let weeks = [Site::bakery(), Site::physio(), Site::bikes()].map(|site| week(&site, 0));
     let slowest = |figure: usize| weeks.iter().map(|week| week[figure]).fold(0.0, f64::max);
     row("a week by rules, slowest of three sites, s", slowest(0), "<= 2");
     row("  the brief with its contact sheet, and a writer's plan, s", slowest(1), "<= 2");
+    row("  a connected writer's first post, from its last token, s", slowest(2), "<= 1");
+    row("  its week, from the last token, s", slowest(3), "<= 2");
     let [usual, large] = [TEXT, 10 * TEXT].map(|characters| week(&Site::bakery(), characters));
     row("  by rules with ten times the text, times as long", large[0] / usual[0], "<= 10");
     row("  by a writer with ten times the text, times as long", large[1] / usual[1], "<= 10");
@@ -37,8 +42,38 @@ fn answer(brief: &Value, quotation: &str) -> Value {
     brief["slots"].as_array().unwrap().iter().enumerate().map(post).collect()
 }
 
-/// Both figures include the start of each process.
-fn week(site: &Site, more_text: usize) -> [f64; 2] {
+/// The seconds until the first post is listed while the stream is held, and until the week is, when the rest comes at once.
+fn streamed(device: &Device, posts: &[Value]) -> [f64; 2] {
+    let call = |command: &str, body: Value| device.call(command, body).unwrap();
+    let model = ScriptedModel::start();
+    call("choose_model", json!({ "url": model.url(), "model": "relayed" }));
+    let texts: Vec<String> = posts.iter().map(Value::to_string).collect();
+    let (rest, after_first) = Reply::held(&texts[0], Reply::text(&format!(", {}]}}", texts[1..].join(", "))));
+    let (reply, before_first) = Reply::held("{\"posts\": [", rest);
+    model.will([reply]);
+    // to the follow-up and the last look
+    model.will_say(&["All is well."; 2]);
+    let seconds_until = |is_due: &dyn Fn() -> bool| {
+        let start = Instant::now();
+        while !is_due() {
+            assert!(start.elapsed() < PATIENCE, "the connected writer's week doesn't come");
+            std::thread::sleep(POLL);
+        }
+        start.elapsed().as_secs_f64()
+    };
+    let listed = || call("list_planned_drafts", json!({}))["drafts"].as_array().unwrap().len();
+    std::thread::scope(|scope| {
+        scope.spawn(|| call("draft_week", json!({ "by": "writer" })));
+        seconds_until(&|| model.first_word_at().is_some());
+        before_first.open();
+        let first = seconds_until(&|| listed() == 1);
+        after_first.open();
+        [first, seconds_until(&|| listed() == posts.len())]
+    })
+}
+
+/// The figures include the start of each process.
+fn week(site: &Site, more_text: usize) -> [f64; 4] {
     let device = Device::new();
     let call = |command: &str, body: Value| device.call(command, body).unwrap();
     call("change_settings", json!({ "settings": { "private_servers": [site.exception()] } }));
@@ -66,5 +101,11 @@ fn week(site: &Site, more_text: usize) -> [f64; 2] {
     let answer = answer(&brief, proposal["description"].as_str().unwrap());
     let imported = call("import_week_plan", json!({ "text": answer.to_string() }));
     assert_eq!(imported["added"].as_array().unwrap().len(), 7, "{imported}");
-    [by_rules, start.elapsed().as_secs_f64()]
+    let pasted = start.elapsed().as_secs_f64();
+    call("discard_planned_drafts", json!({ "posts": imported["added"] }));
+
+    // other words, so that no card is found ready
+    let other = answer.to_string().replace("Come in.", "Drop by.").replace("a moment", "no time");
+    let [first_post, whole_week] = streamed(&device, &serde_json::from_str::<Vec<Value>>(&other).unwrap());
+    [by_rules, pasted, first_post, whole_week]
 }

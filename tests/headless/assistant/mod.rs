@@ -37,6 +37,7 @@ pub mod week_plan;
 #[cfg(unix)]
 mod week_reels;
 mod week_schedule;
+mod week_stream;
 
 use std::sync::Arc;
 

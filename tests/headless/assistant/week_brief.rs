@@ -11,14 +11,14 @@ use crate::ada::{self, Program, ask};
 use crate::personas::add_persona;
 use crate::teams::bakery;
 
-const RYE: &str = "Dense, moist and full of seeds. Our seeded rye is £5.20 🥖 Had yours yet?";
+pub const RYE: &str = "Dense, moist and full of seeds. Our seeded rye is £5.20 🥖 Had yours yet?";
 
-fn brief(program: &impl Program, persona: &Value) -> Value {
+pub fn brief(program: &impl Program, persona: &Value) -> Value {
     ask(program, "get_week_brief", json!({ "persona": persona, "from": next_week() }))
 }
 
 /// An offer, a carousel and a poll for the three slots.
-fn answer(brief: &Value) -> Value {
+pub fn answer(brief: &Value) -> Value {
     let slot = |at: usize| brief["slots"][at]["local"].as_str().unwrap().replace('T', " ");
     let code = brief["text"].as_str().unwrap().split("\"plan\": \"").nth(1).unwrap().split('"').next().unwrap();
     let slides = ["Dough", "Butter", "Knot", "Oven"]
@@ -33,7 +33,7 @@ fn answer(brief: &Value) -> Value {
     ] })
 }
 
-fn paste(program: &impl Program, persona: &Value, text: &str) -> Value {
+pub fn paste(program: &impl Program, persona: &Value, text: &str) -> Value {
     ask(program, "import_week_plan", json!({ "persona": persona, "text": text }))
 }
 

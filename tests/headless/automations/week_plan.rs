@@ -4,10 +4,11 @@ use jiff::SignedDuration;
 use jiff::civil::Weekday;
 use jiff::tz::TimeZone;
 use serde_json::{Value, json};
-use testkit::TeamServer;
+use testkit::model::{Reply, ScriptedModel};
 use testkit::scripted::now;
+use testkit::{TeamServer, until};
 
-use super::{Computer, HOUR, Rules, time};
+use super::{Computer, HOUR, PATIENCE, Rules, time};
 use crate::ada::Program as _;
 use crate::teams::{bakery, passes};
 
@@ -64,6 +65,30 @@ fn a_rule_drafts_next_week_and_schedules_nothing_even_on_autopilot() {
 
     text["when"] = json!({ "on": "post_published" });
     assert_eq!(ada.call("save_automation", json!({ "text": text })).unwrap_err().code, "rejected");
+}
+
+#[test]
+fn a_rule_whose_writer_fails_adds_no_passages_and_asks_again() {
+    let ada = Computer::new();
+    let model = ScriptedModel::start();
+    let persona = bakery_persona(&ada, "draft");
+    ada.does("choose_model", json!({ "url": model.url(), "model": "relayed" }));
+    let post = |text: &str, idea: &str| json!({ "text": text, "support": [idea] });
+    let posts =
+        [post("Have you tried our spelt rolls?", "Spelt rolls"), post("Come and see the new oven.", "New oven")];
+    model.will([Reply::Dropped("{".to_owned()), Reply::text(&json!({ "posts": posts }).to_string())]);
+    model.will_say(&["All is well."; 2]);
+    let rule = ada.rule(recipe(&ada, &persona));
+
+    // the computer was off when the rule was due
+    ada.clock.sleep_through(HOUR);
+    until("the first attempt fails", PATIENCE, || ada.runs(&rule).into_iter().find(|run| run["why"] == "error"));
+    assert_eq!(ada.post_count(), 0);
+    ada.clock.sleep_through(HOUR);
+    ada.awaits(&rule, "done");
+    let drafts = planned(&ada);
+    assert_eq!(drafts.len(), 2);
+    assert!(drafts.iter().all(|draft| draft["model"] == "relayed" && ada.post(&draft["post"])["status"] == "draft"));
 }
 
 #[test]

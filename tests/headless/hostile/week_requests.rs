@@ -29,7 +29,10 @@ pub(super) fn all() -> Vec<(&'static str, Value)> {
         ("propose_persona", json!({ "url": "", "text": "T", "persona": NOBODY, "job": 1 })),
         ("plan_week", json!({ "persona": NOBODY, "outline_only": true })),
         ("accept_planned_post", json!({ "persona": NOBODY, "text": "T", "model": "M", "idea": NOBODY })),
-        ("draft_week", json!({ "persona": NOBODY, "accounts": [NOBODY], "from": "2030-01-07", "write_only": false })),
+        (
+            "draft_week",
+            json!({ "persona": NOBODY, "accounts": [NOBODY], "from": "2030-01-07", "write_only": false, "by": "writer" }),
+        ),
         (
             "get_week_brief",
             json!({ "persona": NOBODY, "accounts": [NOBODY], "from": "2030-01-07", "contact_sheet": true, "short": true }),
