@@ -1,10 +1,11 @@
-//! What the plan has learned from the user's decisions, and how to make it forget.
+//! What the writer is told, in one list: the owner's own rules, and what the plan has learned from their decisions.
 
 use contract::plan_feedback::{EditView, ListPlanFeedback};
 use contract::week_plan::{ForgetPlanLessons, ListPlanLessons};
 use domain::id::PersonaId;
 use yew::prelude::*;
 
+use super::told::use_own_rules;
 use crate::backend::use_query;
 use crate::components::{Button, Icon, IconButton, Look, view};
 use crate::frame::context::use_frame;
@@ -15,13 +16,6 @@ pub struct Props {
     pub may_edit: bool,
 }
 
-#[hook]
-pub fn use_has_lessons(persona: PersonaId) -> bool {
-    let learned = use_query(ListPlanLessons { persona: Some(persona) }).data;
-    let feedback = use_query(ListPlanFeedback { persona: Some(persona) }).data;
-    learned.is_some_and(|learned| !learned.lessons.is_empty()) || feedback.is_some_and(|all| !all.is_empty())
-}
-
 #[component]
 pub fn Lessons(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
@@ -29,6 +23,7 @@ pub fn Lessons(props: &Props) -> Html {
     let learned = use_query(ListPlanLessons { persona });
     let forget = Callback::from(move |lesson| toaster.run(ForgetPlanLessons { persona, lesson }, t.forgotten()));
     let feedback = use_query(ListPlanFeedback { persona });
+    let own = use_own_rules(props.persona);
     let pair = |edit: &EditView| {
         html! { <blockquote class="plan-edit"><p class="muted" dir="auto"><del>{ &edit.draft }</del></p><p dir="auto">{ &edit.edited }</p></blockquote> }
     };
@@ -54,12 +49,13 @@ pub fn Lessons(props: &Props) -> Html {
         // results don't come from the user's decisions
         let has_taught = !learned.lessons.is_empty() || items.clone().any(|item| item.key.is_some());
         let lessons = learned.lessons.iter().map(|lesson| row(&lesson.sentence, Some(&lesson.key), &[]));
-        let rows: Vec<Html> =
-            lessons.chain(items.map(|item| row(&item.sentence, item.key.as_ref(), &item.edits))).collect();
+        let mut rows = own.rows.clone();
+        rows.extend(lessons.chain(items.map(|item| row(&item.sentence, item.key.as_ref(), &item.edits))));
         html! {
             <>
-                if !has_taught && feedback.data.is_some() { <p class="muted">{ t.nothing_learned() }</p> }
                 if !rows.is_empty() { <ul class="stack">{ rows.into_iter().collect::<Html>() }</ul> }
+                { own.below.clone() }
+                if !has_taught && feedback.data.is_some() { <p class="muted">{ t.nothing_learned() }</p> }
                 if learned.kept + learned.edited + learned.discarded > 0 {
                     <div class="row wrap">
                         <p class="grow muted">{ t.decisions(learned.kept, learned.edited, learned.discarded) }</p>

@@ -24,6 +24,7 @@ use super::notices::{NoAccount, progress, refused, use_connect};
 use super::reels::ReelNeeds;
 use super::scheduling::use_scheduling;
 use super::selection::{GRID, columns, use_selection};
+use super::settings::SettingsMenus;
 use super::unchecked::Unchecked;
 use super::writing::use_writing;
 use crate::backend::{use_query, use_query_for};
@@ -239,6 +240,7 @@ pub fn Review(props: &Props) -> Html {
             <div class="planner-main">
                 <Bar title={t.title()} sub={html! { if let Some(sub) = sub { { sub } } }}>
                     { props.choice.clone() }
+                    if may_edit && has_account == Some(true) && panel.opened.is_none() { <SettingsMenus {persona} /> }
                     { writing.header.clone() }
                     if may_edit && is_all_scheduled {
                         <Button id="plan-next-week" look={Look::Quiet} onclick={writing.plan_following.reform(|_: MouseEvent| ())}>{ t.plan_following() }</Button>

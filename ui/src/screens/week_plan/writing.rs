@@ -17,7 +17,7 @@ use super::calendar::use_planned_drafts;
 use super::chat::{COPY, brief_request};
 use super::days::{DAYS, days_of};
 use super::entry::take_request;
-use super::lessons::{Lessons, use_has_lessons};
+use super::lessons::Lessons;
 use super::notes_panel::NotesPanel;
 use super::notices::progress;
 use super::stopped::Stopped;
@@ -111,7 +111,6 @@ pub fn use_writing(
     let writer = use_writer(Purpose::Week, Some(persona));
     let has_account = use_query_for(Some(persona), ListAccounts {}).data.map(|accounts| !accounts.is_empty());
     let is_local_only = writer.is_local_only;
-    let has_lessons = use_has_lessons(persona);
     let planning = use_action();
     let shortfall = use_state_eq(|| None::<Shortfall>);
     let short_context = use_state_eq(|| None::<ShortContext>);
@@ -415,7 +414,7 @@ pub fn use_writing(
     if may_plan {
         menu.push(MenuItem::emitting(texts.questions.title(), ask).icon(Icon::Question));
     }
-    if has_lessons {
+    if has_account == Some(true) {
         menu.push(MenuItem::emitting(t.told(), show.reform(|()| Some(Sheet::Lessons))).icon(Icon::Idea));
     }
     let onclose = show.reform(|()| None);

@@ -65,10 +65,12 @@ impl OwnerNotesTexts {
     }
 
     pub fn item_posts(self, item: &ItemView) -> String {
+        let bar = self.root().week_bar;
         match item.posts {
+            _ if !item.sets.is_empty() => bar.instruction_sets(&bar.settings(&item.sets)),
             _ if item.kind == ItemKind::Instruction => self.not_a_post().to_owned(),
             0 => self.no_post().to_owned(),
-            count => self.root().week_bar.posts(count),
+            count => bar.posts(count),
         }
     }
 

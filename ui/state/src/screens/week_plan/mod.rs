@@ -2,6 +2,7 @@ pub mod calendar;
 pub mod caption;
 pub mod changes;
 pub mod items;
+pub mod settings;
 
 use contract::week_plan::TopicKind;
 
