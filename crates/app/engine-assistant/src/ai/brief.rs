@@ -1,5 +1,7 @@
 //! Turns a request into everything that the prompt and the checks need.
 
+use std::collections::BTreeSet;
+
 use assistant::{Brief, Style, most_similar};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
@@ -151,20 +153,8 @@ async fn style(engine: &Engine, request: &SuggestText, persona: PersonaText) -> 
     };
     let mut posts = voice::posts_of(engine, request.persona).await?;
     posts.retain(|post| request.post.is_none() || post.id != request.post);
-    let mut usable: Vec<&voice::OwnPost> = posts.iter().filter(|post| post.is_example()).collect();
     let source = request.source.as_ref().map(|source| source.title.as_str()).unwrap_or_default();
-    let about = [request.text.as_str(), request.instruction.as_str(), source].join("\n");
-    let texts: Vec<&str> = usable.iter().map(|post| post.text.as_str()).collect();
-    let mut examples: Vec<String> =
-        most_similar(&about, &texts, SIMILAR_POSTS).into_iter().map(str::to_owned).collect();
-    usable.retain(|post| post.engagements > 0);
-    usable.sort_by_key(|post| std::cmp::Reverse(post.engagements));
-    for post in usable {
-        if examples.len() < SIMILAR_POSTS + BEST_POSTS && !examples.contains(&post.text) {
-            // after the most similar one, because the prompt may have room for only a few
-            examples.insert(examples.len().min(1), post.text.clone());
-        }
-    }
+    let examples = examples(&posts, &[request.text.as_str(), request.instruction.as_str(), source].join("\n"));
     let recent = posts.into_iter().map(|post| post.text).collect();
     Ok(Style {
         name: persona.name,
@@ -176,6 +166,26 @@ async fn style(engine: &Engine, request: &SuggestText, persona: PersonaText) -> 
         examples,
         recent,
     })
+}
+
+/// The posts that are most like what the request is `about`, and one that did best. A plan has no topic, and gets the best ones.
+fn examples(posts: &[voice::OwnPost], about: &str) -> Vec<String> {
+    let mut usable: Vec<&voice::OwnPost> = posts.iter().filter(|post| post.is_example()).collect();
+    let texts: Vec<&str> = usable.iter().map(|post| post.text.as_str()).collect();
+    usable.sort_by_key(|post| std::cmp::Reverse(post.engagements));
+    if about.trim().is_empty() {
+        let mut seen = BTreeSet::new();
+        let best = usable.into_iter().map(|post| &post.text).filter(|text| seen.insert(*text));
+        return best.take(SIMILAR_POSTS + BEST_POSTS).cloned().collect();
+    }
+    let mut examples: Vec<String> = most_similar(about, &texts, SIMILAR_POSTS).into_iter().map(str::to_owned).collect();
+    for post in usable.into_iter().filter(|post| post.engagements > 0) {
+        if examples.len() < SIMILAR_POSTS + BEST_POSTS && !examples.contains(&post.text) {
+            // after the most similar one, because the prompt may have room for only a few
+            examples.insert(examples.len().min(1), post.text.clone());
+        }
+    }
+    examples
 }
 
 fn language(request: &SuggestText, audience: Option<&Audience>) -> Option<LanguageCode> {

@@ -6,6 +6,7 @@ use assistant::voice::{Habits, closest, fingerprint};
 use contract::ApiError;
 use contract::analytics::{Filter, PostResult};
 use contract::assistant::{CheckVoice, Hint, VoiceCheck};
+use domain::document::planned_draft::PlannedDraft;
 use domain::document::voice::Voice;
 use domain::id::{PersonaId, PostId};
 use domain::post::Content;
@@ -32,6 +33,8 @@ pub struct OwnPost {
     pub published: bool,
     /// A model helped, so it says little about the persona's own habits.
     pub assisted: bool,
+    /// It went out as the plan made it from a note or a passage, so nobody wrote it as a post. Only [`posts_of`] finds out.
+    is_as_planned: bool,
     pub text: String,
     /// On the account where it did best.
     pub engagements: u64,
@@ -40,7 +43,7 @@ pub struct OwnPost {
 impl OwnPost {
     /// A prompt may show it.
     pub(super) const fn is_example(&self) -> bool {
-        self.published && !self.assisted
+        self.published && !self.assisted && !self.is_as_planned
     }
 }
 
@@ -53,6 +56,11 @@ pub async fn posts_of(engine: &Engine, persona: Option<PersonaId>) -> Result<Vec
     let ids: Vec<PostId> = posts.iter().filter_map(|post| post.id).collect();
     let limited = limited_posts(engine, &ids).await?;
     posts.retain(|post| post.id.is_none_or(|id| !limited.contains(&id)));
+    for post in posts.iter_mut().filter(|post| post.is_example()) {
+        let Some(id) = post.id else { continue };
+        let Some(planned) = engine.document::<PlannedDraft>(PlannedDraft::id(id)).await? else { continue };
+        post.is_as_planned = planned.text.proposals.iter().any(|proposal| proposal.text.trim() == post.text.trim());
+    }
     Ok(posts)
 }
 
@@ -81,6 +89,7 @@ async fn posts_with(
             id,
             published: row.get::<i64>(1).ok()? != 0,
             assisted: row.get::<i64>(2).ok()? != 0,
+            is_as_planned: false,
             text: row.get::<String>(3).ok().filter(|text| !text.trim().is_empty())?,
             engagements: measured.filter_map(|result| result.engagements).max().unwrap_or(0),
         })
@@ -109,7 +118,7 @@ fn add_collected(posts: &mut Vec<OwnPost>, results: impl Iterator<Item = PostRes
             && seen.insert(fingerprint(&text))
         {
             let engagements = engagements.unwrap_or(0);
-            posts.push(OwnPost { id: None, published: true, assisted: false, text, engagements });
+            posts.push(OwnPost { id: None, published: true, assisted: false, is_as_planned: false, text, engagements });
         }
     }
 }
