@@ -40,7 +40,7 @@ fn no_jargon_lies_between_the_welcome_and_a_scheduled_week() {
     by_id(&window, "today-news");
     has_no_jargon(&window, "today");
     by_id(&window, "today-plan").click();
-    by_id(&window, "plan-copy-brief");
+    by_id(&window, "plan-write-week");
     has_no_jargon(&window, "unwritten week");
     by_id(&window, "plan-start").click();
     by_id(&window, "plan-schedule-all");

@@ -148,7 +148,9 @@ fn a_week_is_scheduled_from_a_website_in_at_most_eight_actions() {
     inspect(&window, "website-proposal");
     by_id(&window, "website-accept").click();
 
-    until("the chat is offered", READING, || window.look_for("//*[@id='plan-copy-brief']"));
+    until("the week is offered", READING, || window.look_for("//*[@id='plan-write-week']")).click();
+    by_id(&window, "writer-paste").click();
+    by_id(&window, "plan-copy-brief");
     assert!(drafts(&window).is_empty());
     inspect(&window, "website-chat");
     let brief = copy_brief(&window);

@@ -15,7 +15,7 @@ use testkit::{until, until_is};
 use crate::assistant::open_bakery;
 use crate::desk::{Desk, PATIENCE, add_manual, by_id, inspect};
 use crate::onboarding::count_actions;
-use crate::week_plan::{MENU, drafts, shows};
+use crate::week_plan::{MENU, drafts, focus_matches, shows};
 
 /// What the window has copied, once it has this format and starts with these bytes.
 pub fn copied(format: &str, start: &[u8]) -> Vec<u8> {
@@ -26,7 +26,11 @@ pub fn copied(format: &str, start: &[u8]) -> Vec<u8> {
     })
 }
 
+/// Chooses copy and paste first, if nobody writes yet.
 pub fn copy_brief(window: &Window) -> String {
+    if window.call("get_assistant", &json!({}))["writer"].is_null() {
+        window.call("choose_pasting", &json!({}));
+    }
     shows(window, "#plan-copy-brief:not([aria-busy])", 1);
     by_id(window, "plan-copy-brief").click();
     shows(window, "#plan-ask[data-copied='true']", 1);
@@ -180,6 +184,9 @@ fn an_answer_is_refused_completed_undone_and_pasted_after_a_restart() {
     window.call("save_fact", &json!({ "persona": persona, "title": "Menu", "text": MENU }));
     window.show("#/calendar/plan", "#plan-chat");
     let input = Input::of_the_app();
+    by_id(&window, "plan-write-week").click();
+    by_id(&window, "writer-paste").click();
+    focus_matches(&window, "#plan-copy-brief");
     inspect(&window, "week-chat-empty");
     by_id(&window, "plan-read-brief").click();
     window.find("//dialog[@open]//pre[contains(., 'Rye loaf')]");
@@ -323,7 +330,7 @@ fn a_pasted_week_is_scheduled_by_the_earliest_possible_click() {
     let (window, persona) = open_bakery(&desk, &model);
     let window = &window;
     window.call("save_fact", &json!({ "persona": persona, "title": "Menu", "text": MENU }));
-    window.show("#/calendar/plan", "#plan-copy-brief");
+    window.show("#/calendar/plan", "#plan-chat");
     let brief = copy_brief(window);
     let click_at_once = "new MutationObserver((_, observer) => { \
             const button = document.querySelector('#plan-schedule-all:enabled:not([aria-disabled=true])'); \

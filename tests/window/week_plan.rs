@@ -5,9 +5,9 @@ use testkit::model::{Reply, ScriptedModel};
 use testkit::window::{Window, key};
 use testkit::{until, until_is};
 
-use crate::assistant::open_bakery;
+use crate::assistant::{open_bakery, open_other_way};
 use crate::desk::{Desk, PATIENCE, add_manual, by_id, choose_in_menu, inspect};
-use crate::week_chat::{answer, menu_posts};
+use crate::week_chat::{answer, copy_brief, menu_posts};
 
 pub const MENU: &str = "Rye loaf: a dark sourdough with caraway, £4.20.\n\nSpelt rolls: soft and nutty, £1.10 each.\n\n\
     Cinnamon bun: rolled by hand with cardamom, £3.20.\n\nApple tart: made with local apples, £3.80.\n\n\
@@ -48,10 +48,11 @@ fn a_week_is_planned_reviewed_by_keyboard_and_scheduled() {
     by_id(window, "plan-obstacle");
     inspect(window, "week-plan-empty");
 
-    // without a model, the chat is the first way and a model the second
+    // while nobody writes, the button asks who does
     window.call("save_fact", &json!({ "persona": persona, "title": "Menu", "text": MENU }));
-    shows(window, "#plan-read-brief:enabled", 1);
-    by_id(window, "plan-other-way").click();
+    shows(window, "#plan-obstacle", 0);
+    by_id(window, "plan-write-week").click();
+    open_other_way(window, "writer-local");
     by_id(window, "use-running-model");
     shows(window, "#download-model", 0);
     inspect(window, "week-plan-without-model");
@@ -61,8 +62,7 @@ fn a_week_is_planned_reviewed_by_keyboard_and_scheduled() {
     model.will([Reply::Stalls("{".to_owned())]);
     by_id(window, "use-running-model").click();
     shows(window, "dialog[open]", 0);
-    by_id(window, "plan-write-week").click();
-    window.see("The model is planning your week.");
+    window.see("Writing post 1 of 7");
     until("the model is asked", PATIENCE, || model.take_requests().pop());
     inspect(window, "week-plan-writing");
     by_id(window, "plan-stop").click();
@@ -82,9 +82,7 @@ fn a_week_is_planned_reviewed_by_keyboard_and_scheduled() {
     window.press(&["a"]);
     shows(window, ".planned-post.kept", 1);
     window.press(&["j"]);
-    window.press(&["n"]);
-    until("another topic", PATIENCE, || (drafts(window)[1]["topic"] != planned[1]["topic"]).then_some(()));
-    shows(window, "#week-plan[data-writing='false']", 1);
+    is_focused(window, &planned[1]);
     window.press(&["j"]);
     is_focused(window, &planned[2]);
     window.press(&[key::DELETE]);
@@ -92,7 +90,7 @@ fn a_week_is_planned_reviewed_by_keyboard_and_scheduled() {
     // the question takes the draft's place and its focus, so that no key reaches another draft
     focus_matches(window, "#planned-posts > .plan-why:nth-child(3)");
     window.press(&[key::DELETE]);
-    // the list can arrive before the reply, and until then Undo is for the new topic
+    // the list can arrive before the reply, and until then Undo is for the kept draft
     window.see("Discarded “");
     window.press(&["z"]);
     shows(window, ".planned-post", 7);
@@ -123,6 +121,40 @@ fn a_week_is_planned_reviewed_by_keyboard_and_scheduled() {
     inspect(window, "week-plan-scheduled");
     let first = window.call("get_post", &json!({ "post": planned[0]["post"] }))["post"].take();
     assert_eq!((&first["status"], &first["schedule"]["at"]), (&json!("scheduled"), &planned[0]["at"]));
+}
+
+#[test]
+#[ignore = "full suite"]
+fn a_broken_or_stopped_week_keeps_its_posts_and_offers_the_missing_ones() {
+    let Some(desk) = Desk::new() else { return };
+    let model = ScriptedModel::start();
+    let (window, persona) = open_bakery(&desk, &model);
+    let window = &window;
+    window.call("save_fact", &json!({ "persona": persona, "title": "Menu", "text": MENU }));
+    window.call("choose_model", &json!({ "url": model.url(), "model": "relayed" }));
+    let brief = window.call("get_week_brief", &json!({}))["text"].take();
+    let whole = answer(brief.as_str().unwrap(), menu_posts());
+    let before = |dish: &str| whole.split_once(dish).unwrap().0.to_owned();
+    model.will([Reply::Dropped(before("Cinnamon bun")), Reply::Stalls(before("Cheese scone"))]);
+    window.show("#/calendar/plan", "#plan-write-week");
+    by_id(window, "plan-write-week").click();
+    window.see_within("Writing stopped after post 2 of 7.", 3 * PATIENCE);
+    window.see("dropped in the middle of its answer");
+    shows(window, ".planned-post", 2);
+    inspect(window, "week-plan-broken");
+
+    // the writer repeats the first two, which get no second draft
+    by_id(window, "plan-write-missing").click();
+    shows(window, "#week-plan[data-writing='true'] .planned-post", 4);
+    window.see("Writing post 3 of 5");
+    by_id(window, "plan-stop").click();
+    window.button("Write the missing 3");
+    inspect(window, "week-plan-stopped");
+
+    by_id(window, "writer-copy").click();
+    let rest = copy_brief(window);
+    let slots = rest.split_once("## Slots").unwrap().1.split_once("##").unwrap().0;
+    assert_eq!(slots.lines().filter(|line| line.starts_with("- ")).count(), 3, "{slots}");
 }
 
 #[test]
@@ -187,6 +219,7 @@ fn a_field_that_is_clicked_while_the_page_is_drawn_keeps_the_focus() {
     let window = &window;
     window.call("save_fact", &json!({ "persona": persona, "title": "Menu", "text": MENU }));
     window.call("draft_week", &json!({}));
+    window.call("choose_pasting", &json!({}));
     window.show("#/calendar/plan", ".planned-post");
     let click_at_once = "new MutationObserver((_, observer) => { \
             const field = document.getElementById('plan-news-text'); \
