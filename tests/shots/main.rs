@@ -137,6 +137,12 @@ const SCREENS: &[Screen] = &[
     },
     Screen { name: "week-plan", route: "#/calendar/plan", ready: ".planned-post img", then: |_| {} },
     Screen {
+        name: "week-change",
+        route: "#/calendar/plan",
+        ready: ".planned-post img",
+        then: |window| click(window, ".planned-ask"),
+    },
+    Screen {
         name: "week-items",
         route: "#/calendar/plan",
         ready: "#plan-notes-toggle",

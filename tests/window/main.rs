@@ -117,6 +117,7 @@ mod versions;
 mod video_editor;
 mod website;
 mod week;
+mod week_changes;
 mod week_chat;
 mod week_notes;
 mod week_plan;

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use contract::week_brief::{ImportWeekPlan, WeekImported};
 use contract::week_plan::PlannedDraftView;
 use contract::{ApiError, Code, Tag};
-use domain::id::PersonaId;
+use domain::id::{PersonaId, PostId};
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast as _;
 use web_sys::ClipboardEvent;
@@ -75,9 +75,13 @@ pub fn use_answer(persona: PersonaId, takes_pastes: bool, ondone: Callback<bool>
                 invalidate(&[Tag::Posts]);
                 ondone.emit(result.is_ok());
                 let done = result?;
+                let is_rewrite = |post: &PostId| done.changes.iter().any(|change| change.post == *post);
                 match done.added.len() {
                     0 if done.unchanged > 0 => toaster.say(texts.week_plan.chat_unchanged()),
                     0 => {}
+                    changed if done.added.iter().all(is_rewrite) => {
+                        toaster.done_in_steps(texts.post_changes.posts_changed(changed), &done.undo);
+                    }
                     added => toaster.done_in_steps(texts.week_plan.chat_added(added), &done.undo),
                 }
                 text.set(String::new());

@@ -127,6 +127,7 @@ pub fn use_changes() -> Changes {
 #[derive(Clone)]
 struct Runner {
     persona: PersonaId,
+    is_connected: bool,
     attempts: Rc<RefCell<Attempts>>,
     /// A message came while the writer was reading the one before.
     is_box_due: Rc<Cell<bool>>,
@@ -192,7 +193,10 @@ impl Runner {
         if let Some(said) = said {
             self.toaster.done_in_steps(said, &made.undo);
         }
-        let Some(error) = made.stopped.take() else { return Some(Outcome::Made(made)) };
+        // the engine doesn't ask a model whose context is too small, and only stores the wish
+        let is_unasked = self.is_connected && made.changes.iter().any(|one| one.state == ChangeState::Waiting);
+        let error = made.stopped.take().or_else(|| is_unasked.then(|| ModelFault::ContextFull.into()));
+        let Some(error) = error else { return Some(Outcome::Made(made)) };
         if error.model != Some(ModelFault::Cancelled) {
             return Some(Outcome::Failed(error));
         }
@@ -232,9 +236,11 @@ pub fn use_week_changes(persona: PersonaId, writer: &Writer) -> Changes {
     let all = use_query(ListPostChanges { persona: Some(persona) }).data.unwrap_or_default();
     let copied = use_state_eq(|| None::<AttrValue>);
     let attempts = use_mut_ref(Attempts::new);
+    let is_connected = writer.who.connected().is_some();
     let is_box_due = use_memo((), |()| Cell::new(false));
     let redraw = use_force_update();
-    let runner = Runner { persona, attempts: attempts.clone(), is_box_due, redraw, toaster: toaster.clone() };
+    let runner =
+        Runner { persona, is_connected, attempts: attempts.clone(), is_box_due, redraw, toaster: toaster.clone() };
     let ask = use_steady(Callback::from({
         let runner = runner.clone();
         let writer = writer.clone();
@@ -243,7 +249,7 @@ pub fn use_week_changes(persona: PersonaId, writer: &Writer) -> Changes {
             writer.with(Callback::from(move |who: Who| {
                 // for a chat, a wish is only stored
                 if who != Who::Paste || request.post().is_some() {
-                    runner.start(request.clone());
+                    Runner { is_connected: who.connected().is_some(), ..runner.clone() }.start(request.clone());
                 }
             }));
         }
@@ -269,7 +275,6 @@ pub fn use_week_changes(persona: PersonaId, writer: &Writer) -> Changes {
         });
     }));
     let attempts = Rc::new(attempts.borrow().clone());
-    let is_connected = writer.who.connected().is_some();
     let may_chat = !writer.is_local_only;
     Changes { all, attempts, is_connected, may_chat, copied: (*copied).clone(), ask, dismiss, copy }
 }

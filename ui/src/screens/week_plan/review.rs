@@ -16,7 +16,6 @@ use super::add::use_add;
 use super::calendar::use_planned_drafts;
 use super::card::{Act, Card, Stage, element_id};
 use super::changes::{Changes, use_week_changes};
-use super::chat::use_local_only;
 use super::delivery::DeliveryBar;
 use super::discard::{WhyDiscarded, use_discarded};
 use super::notes_panel::LIST_PLACE;
@@ -120,7 +119,6 @@ pub fn Review(props: &Props) -> Html {
     let panel = use_panel();
     use_keep_in_view(panel.opened.and_then(|opened| opened.post));
     let may_edit = !use_reads_only(Some(persona));
-    let is_local_only = use_local_only(persona);
     let clients = use_client_marks();
     let checks = use_query(ListPlanWarnings { persona: Some(persona) }).data.unwrap_or_default();
     let reels = use_query(GetWeekReels { persona: Some(persona) }).data.unwrap_or_default();
@@ -271,7 +269,7 @@ pub fn Review(props: &Props) -> Html {
                         if !is_writing && !lacks_account { { refused(&scheduling.held, &reels, &acts.run.reform(|post| (post, Act::Edit)), texts, &clock) } }
                         { grid }
                         if may_edit { { add.notice.clone() } }
-                        if !is_writing { <Unchecked {persona} checks={checks.clone()} may_chat={may_edit && !lacks_account && !is_local_only} /> }
+                        if !is_writing { <Unchecked {persona} checks={checks.clone()} may_chat={may_edit && !lacks_account && !writer.is_local_only} /> }
                         <div id={LIST_PLACE}></div>
                     </div>
                     if has_grid { { writing.below.clone() } }

@@ -155,7 +155,7 @@ pub fn use_writing(
             if is_imported {
                 instead.set(None);
                 wish.set(Wish::Nothing);
-            } else if !matches!(*wish, Wish::Piece(_)) {
+            } else if !matches!(*wish, Wish::Piece(_)) && !super::wishes::is_chat_shown() {
                 // the refused text is shown in its field
                 wish.set(Wish::Unwritten(week));
             }
