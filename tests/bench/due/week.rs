@@ -53,7 +53,7 @@ fn streamed(device: &Device, posts: &[Value]) -> [f64; 2] {
     model.will([reply]);
     // to the follow-up and the last look
     model.will_say(&["All is well."; 2]);
-    let seconds_until = |is_due: &dyn Fn() -> bool| {
+    let seconds_until = |is_due: &mut dyn FnMut() -> bool| {
         let start = Instant::now();
         while !is_due() {
             assert!(start.elapsed() < PATIENCE, "the connected writer's week doesn't come");
@@ -61,14 +61,16 @@ fn streamed(device: &Device, posts: &[Value]) -> [f64; 2] {
         }
         start.elapsed().as_secs_f64()
     };
-    let listed = || call("list_planned_drafts", json!({}))["drafts"].as_array().unwrap().len();
+    // the device pauses before a call that repeats, which would count as Sendoff's time
+    let mut requests = [json!({}), json!({ "persona": null })].into_iter().cycle();
+    let mut listed = || call("list_planned_drafts", requests.next().unwrap())["drafts"].as_array().unwrap().len();
     std::thread::scope(|scope| {
         scope.spawn(|| call("draft_week", json!({ "by": "writer" })));
-        seconds_until(&|| model.first_word_at().is_some());
+        seconds_until(&mut || model.first_word_at().is_some());
         before_first.open();
-        let first = seconds_until(&|| listed() == 1);
+        let first = seconds_until(&mut || listed() == 1);
         after_first.open();
-        [first, seconds_until(&|| listed() == posts.len())]
+        [first, seconds_until(&mut || listed() == posts.len())]
     })
 }
 
