@@ -7,6 +7,7 @@ use testkit::{until, until_is};
 
 use crate::assistant::{open_bakery, open_other_way};
 use crate::desk::{Desk, PATIENCE, add_manual, by_id, choose_in_menu, inspect};
+use crate::week_changes::rewrite;
 use crate::week_chat::{answer, copy_brief, menu_posts};
 
 pub const MENU: &str = "Rye loaf: a dark sourdough with caraway, £4.20.\n\nSpelt rolls: soft and nutty, £1.10 each.\n\n\
@@ -83,6 +84,14 @@ fn a_week_is_planned_reviewed_by_keyboard_and_scheduled() {
     shows(window, ".planned-post.kept", 1);
     window.press(&["j"]);
     is_focused(window, &planned[1]);
+    let support = ["Olive focaccia: with rosemary and sea salt, £3.90."];
+    model.will_say(&[&rewrite(
+        json!({ "text": "Olive focaccia with rosemary and sea salt is £3.90.", "support": support }),
+    )]);
+    window.press(&["r"]);
+    window.button("Another idea").click();
+    shows(window, ".change-undo", 1);
+    assert_ne!(drafts(window)[1]["topic"], planned[1]["topic"]);
     window.press(&["j"]);
     is_focused(window, &planned[2]);
     window.press(&[key::DELETE]);
@@ -90,7 +99,7 @@ fn a_week_is_planned_reviewed_by_keyboard_and_scheduled() {
     // the question takes the draft's place and its focus, so that no key reaches another draft
     focus_matches(window, "#planned-posts > .plan-why:nth-child(3)");
     window.press(&[key::DELETE]);
-    // the list can arrive before the reply, and until then Undo is for the kept draft
+    // the list can arrive before the reply, and until then Undo is for the new idea
     window.see("Discarded “");
     window.press(&["z"]);
     shows(window, ".planned-post", 7);

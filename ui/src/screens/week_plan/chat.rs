@@ -1,7 +1,6 @@
 //! The two steps with any chat: copy the brief there, and paste the answer back.
 
 use contract::ApiError;
-use contract::models::GetAssistant;
 use contract::program::OpenLink;
 use contract::week_brief::{GetWeekBrief, WeekBrief};
 use domain::id::PersonaId;
@@ -13,7 +12,7 @@ use super::answer::{Answer, FIELD, refusal};
 use super::contact_sheet::{COPY_PHOTOS, ContactSheet};
 use super::late_copy::copy_when_ready;
 use super::material::{TypedNews, save_typed_news};
-use crate::backend::{Query, call, use_action, use_query};
+use crate::backend::{Query, call, use_action};
 use crate::components::{Button, Dialog, Glyph, Icon, Look, Notice, NoticeTone, Switch, TextArea};
 use crate::frame::context::use_frame;
 use crate::i18n::Texts;
@@ -82,12 +81,6 @@ struct Copied {
 
 pub fn brief_request(persona: PersonaId, from: Option<Date>) -> GetWeekBrief {
     GetWeekBrief { persona: Some(persona), from, contact_sheet: true, ..GetWeekBrief::default() }
-}
-
-/// No text of this persona may leave the computer, so no chat can plan for it.
-#[hook]
-pub fn use_local_only(persona: PersonaId) -> bool {
-    use_query(GetAssistant {}).data.is_some_and(|it| it.local_only || it.local_only_personas.contains(&persona))
 }
 
 /// Saves the typed news, and copies the brief that has it. `None` if the clipboard refuses.
