@@ -23,6 +23,7 @@ use engine_core::dispatch::{Call, handler};
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 
+use super::changes::wishes;
 use super::news_import::unread_notes;
 use super::news_items::source_of;
 use super::slots::Place;
@@ -166,6 +167,10 @@ impl Planner {
         let is_replaced = |entry: &Entry| {
             places.iter().filter_map(|place| place.entry.as_ref()).any(|one| one.post.id == entry.post.id)
         };
+        if !week.notes.is_empty() {
+            let coming = wishes::coming(engine, self.history.iter().filter(|entry| !is_replaced(entry)).cloned());
+            week.planned = coming.iter().map(|entry| wishes::planned(entry, [])).collect();
+        }
         let stays = |entry: &&Entry| !is_replaced(entry) || (entry.proposal.topic.is_own() && self.piece.is_none());
         let others = || self.history.iter().filter(stays).filter(|entry| !unsent.contains(&entry.post.id));
         let is_dropped = |entry: &Entry| entry.post.deleted || (entry.is_open() && entry.time.at < engine.now());

@@ -10,7 +10,7 @@ use engine_core::dispatch::{Call, handler};
 use super::news_import::store_items;
 use super::runs::Run;
 use super::steps::{self, Answer, Assigned};
-use super::{Planner, check_accounts, notes, persona_of, slots};
+use super::{Planner, changes, check_accounts, notes, persona_of, slots};
 
 #[handler]
 async fn import_week_plan(call: &Call, command: ImportWeekPlan) -> Result<WeekImported, ApiError> {
@@ -52,6 +52,18 @@ pub(super) async fn import_answer(
     let _choosing = run.choosing.lock().await;
     let mut result = WeekImported::default();
     let items = store_items(call, persona, &answer.plan.items, &mut result).await?;
+    if answer.plan.is_about_changes() {
+        changes::take(call, persona, answer, &mut result).await?;
+        if answer.plan.posts.is_empty() || !items.are_own {
+            result.notes.extend(answer.plan.is_incomplete.then(|| notes::incomplete(engine, 0)));
+            let is_unused = answer.plan.rewrites.is_empty();
+            result
+                .notes
+                .extend(answer.plan.posts.iter().filter(|_| is_unused).map(|post| notes::left_out(engine, post)));
+            result.left_over = std::mem::take(&mut answer.plan.left_over);
+            return Ok(result);
+        }
+    }
     if is_pasted && answer.plan.posts.is_empty() && !items.are_own {
         return Err(bad_request(engine.texts().week_plan.answer_no_plan()));
     }

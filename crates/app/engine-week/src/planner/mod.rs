@@ -6,6 +6,7 @@
 mod articles;
 mod brief;
 mod capable;
+mod changes;
 mod commands;
 mod compose;
 mod correct;

@@ -11,6 +11,7 @@ use contract::week_brief::WeekImported;
 use domain::document::instruction::Instruction;
 use domain::document::news::News;
 use domain::document::owner_note::OwnerNote;
+use domain::document::post_wish::{Asker, PostWish, Wish};
 use domain::document::{Body, Change, Typed, Write};
 use domain::id::{DocumentId, PersonaId};
 use domain::{Key, Mutation, Record};
@@ -20,6 +21,7 @@ use engine_core::dispatch::Call;
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
 
+use super::changes::wishes;
 use super::news::Reader;
 use super::news_items::{documents, fact_of, may_change_facts, source_of};
 use super::settings;
@@ -76,10 +78,14 @@ pub(super) async fn store_items(
         result.notes.push(engine.texts().questions.news_not_permitted().to_owned());
         return Ok(stored);
     }
+    let posts = wishes::post_ids(engine, persona).await?;
+    // a wish about no post stays among its note's open words
+    let has_post =
+        |item: &&Answered| item.post.as_ref().is_none_or(|label| posts.iter().any(|post| label.is_of(*post)));
     for note in notes {
         let reader = Reader::new(call, persona, &note.text.text).await?;
         let asked = for_writer(&note);
-        let given = answered.to_vec();
+        let given = Vec::from_iter(answered.iter().filter(has_post).cloned());
         let read = blocking(move || items::read(&asked, &given, Some(&reader.language), &reader.business)).await?;
         if let Some(read) = read {
             stored.sources.extend(store_note(call, persona, &note, read, result).await?);
@@ -113,6 +119,17 @@ async fn store_note(
                 let fact = fact_of(engine, persona, &news);
                 add(engine, id, &fact, result).await?;
                 sources.push(source_of(Item { id, title: fact.title, reading: Reading::new(news) }));
+            }
+            ReadItem::Wish(label) => {
+                let wish = PostWish {
+                    persona: Some(persona),
+                    post: wishes::post_ids(engine, persona).await?.into_iter().find(|post| label.is_of(*post)),
+                    wish: Some(Wish::Words(text)),
+                    asker: Some(Asker::Member { person: engine.person }),
+                    note: Some(note.id),
+                    ..PostWish::default()
+                };
+                result.undo.splice(0..0, wishes::save(engine, id_of("wish"), &wish).await?);
             }
             ReadItem::Instruction(days, sets) => {
                 let mut instruction = Instruction {

@@ -1,25 +1,24 @@
-//! `replace_planned_draft`: another wording, or another topic.
+//! `replace_planned_draft`: another wording, or another topic. A capable writer gets it as a wish, and otherwise the rules help.
 
-use std::sync::Arc;
-
-use assistant::week::looks::{self, Reels, Remarks};
 use contract::ApiError;
+use contract::post_changes::Wish;
 use contract::week_plan::{Another, PlanProblem, PlannedDraftReplaced, ReplacePlannedDraft};
+use domain::document::chosen_picture::ChosenPicture;
 use domain::document::planned_draft::Proposal;
 use domain::id::PostId;
 use domain::mutation::Since;
 use domain::post::Draft;
 use domain::{Mutation, Reject};
-use engine_assistant::ai::conversation::has_capable_model;
-use engine_assistant::ai::model::Model;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 
+use super::findings::Findings;
 use super::runs::{Cancellation, Run};
 use super::slots::Place;
-use super::steps::{CheckedPlan, Placed, check};
 use super::stored::{self, Entry};
-use super::{Planner, capable, proposal, reel};
+use super::{Planner, proposal, reel};
+
+const OTHER_WORDS: &str = "Reword the caption thoroughly. Its subject, photo and card stay exactly as they are.";
 
 #[handler]
 async fn replace_planned_draft(call: &Call, command: ReplacePlannedDraft) -> Result<PlannedDraftReplaced, ApiError> {
@@ -29,15 +28,26 @@ async fn replace_planned_draft(call: &Call, command: ReplacePlannedDraft) -> Res
     let _choosing = run.choosing.lock().await;
     let asked = stored::open(engine, post).await?;
     let mut planner = Planner::new(call, Some(asked.persona), &asked.accounts(), asked.time.at).await?;
-    let (mut draft, proposal) = match command.with {
-        Another::Wording => planner.another_wording(&asked, &cancellation).await?,
-        Another::Topic => planner.another_topic(&asked, &cancellation).await?,
+    let wish = match command.with {
+        Another::Wording => Wish::Words(OTHER_WORDS.to_owned()),
+        Another::Topic => Wish::AnotherIdea,
     };
+    let mut found = Vec::new();
+    let (mut draft, proposal) = match (cancellation.run(planner.rewritten(&asked, wish)).await?, command.with) {
+        (Some(rewrite), _) => {
+            found = rewrite.findings;
+            (rewrite.draft, rewrite.proposal)
+        }
+        (None, Another::Wording) => planner.another_wording(&asked, &cancellation).await?,
+        (None, Another::Topic) => planner.another_topic(&asked, &cancellation).await?,
+    };
+    let findings = Findings { proposal: ChosenPicture::text_of(&proposal), ..Findings::of(&asked) };
     if matches!(command.with, Another::Wording) {
         draft.days = asked.post.draft.days;
     }
     let was_reel = reel::is_reel(engine, &asked).await?;
     let (new, undo) = planner.put(&asked.into(), (draft, proposal)).await?;
+    Findings { post: new, ..findings }.add(engine, found).await?;
     if was_reel {
         planner.replace_reel(new).await;
     }
@@ -47,7 +57,7 @@ async fn replace_planned_draft(call: &Call, command: ReplacePlannedDraft) -> Res
 /// The draft as it is now. The model may have written it meanwhile, but what a person typed or kept must not be overwritten.
 async fn unchanged(engine: &Engine, asked: &Entry) -> Result<Entry, ApiError> {
     let entry = stored::open(engine, asked.post.id).await?;
-    let is_changed_by_hand = entry.is_changed() || entry.has_chosen_picture || entry.is_renamed;
+    let is_changed_by_hand = entry.is_changed() || entry.has_chosen_picture || entry.is_renamed || entry.is_wished();
     let is_newly_reserved =
         (entry.planned.kept && !asked.planned.kept) || (entry.is_reserved() && !asked.is_reserved());
     if (is_changed_by_hand && entry.post.draft != asked.post.draft) || is_newly_reserved {
@@ -113,43 +123,9 @@ impl Planner {
         entry: &Entry,
         cancellation: &Cancellation,
     ) -> Result<(Draft, Proposal), ApiError> {
-        if let Some(planned) = cancellation.run(Box::pin(self.planned_topic(entry))).await? {
-            return Ok(planned);
-        }
         let topic = self.topics(vec![entry.time.local]).await?.pop().flatten().ok_or(PlanProblem::NoOtherTopic)?;
         let written = cancellation.run(Box::pin(self.write_or_quote(&topic, entry.time.local.date()))).await?;
         let photo = self.take_photo(&topic);
         self.draft(topic, written, photo, self.times.variation(entry.time.local), &[]).await
-    }
-
-    /// A capable model's post for this draft's slot. `None` if there is no such model, or it fails.
-    async fn planned_topic(&self, entry: &Entry) -> Result<Option<(Draft, Proposal)>, ApiError> {
-        let engine = &*self.call.engine;
-        if !has_capable_model(engine).await? {
-            return Ok(None);
-        }
-        let Ok(model) = Box::pin(Model::open(engine, self.call.persona())).await else { return Ok(None) };
-        // without its draft, so that its topic counts as used
-        let places = [Place { entry: None, ..entry.clone().into() }];
-        let mut week = self.week(&places, self.candidates(self.first_day()).await?).await?.for_writer();
-        let reels = if reel::is_reel(engine, entry).await? { Reels::One } else { Reels::None };
-        looks::ask_for(&mut week, reels);
-        week.used.extend(entry.planned.proposals.iter().map(|earlier| earlier.topic.clone()));
-        let Ok(Ok((mut conversation, sheet))) = capable::prepare(&self.call, &model, week.clone()).await else {
-            return Ok(None);
-        };
-        let Ok(Some(answer)) = conversation.first_answer(sheet).await else { return Ok(None) };
-        let plan = capable::read(answer, week.today).await?;
-        let remarks = Remarks::of(&plan);
-        let posts = places.into_iter().zip(plan.posts).collect();
-        let CheckedPlan { week, remarks, mut placed, .. } = check(Arc::new(week), remarks, posts).await?;
-        for Placed { checked, .. } in &mut placed {
-            let has_draft = |other: &Entry| other.is_open() && other.proposal.topic.idea == checked.topic.idea;
-            checked.topic.idea = checked.topic.idea.filter(|_| !self.history.iter().any(has_draft));
-        }
-        let pictures = self.pictures_by_writer(&week, &remarks, &placed).await?;
-        let Some((post, picture)) = placed.first().zip(pictures.first()) else { return Ok(None) };
-        let composed = self.compose(&week, post, picture, &model.name).await?;
-        Ok(Some((composed.draft, composed.proposal)))
     }
 }

@@ -11,6 +11,7 @@ use domain::document::chosen_picture::ChosenPicture;
 use domain::document::client_decisions::ClientDecisions;
 use domain::document::draft_checks::{Finding, Note};
 use domain::document::planned_draft::{Format, PictureKind, PlannedDraft, Proposal, Topic};
+use domain::document::post_wish::Rewrite;
 use domain::document::reel::Reel;
 use domain::document::reserved_draft::ReservedDraft;
 use domain::document::{Document, Typed};
@@ -146,9 +147,24 @@ impl Entry {
         has(Finding::Read).then(|| if has(Finding::Seen) { LookedAt::WordsAndPictures } else { LookedAt::Words })
     }
 
+    /// It is a rewrite that a person asked for.
+    pub(super) fn is_wished(&self) -> bool {
+        self.findings().any(|finding| *finding == Finding::Wished)
+    }
+
+    /// As it would be once the rewrite has replaced it.
+    pub(super) fn with_rewrite(&self, rewrite: &Rewrite) -> Self {
+        let mut entry = Self { proposal: rewrite.proposal.clone(), ..self.clone() };
+        entry.post.draft.clone_from(&rewrite.draft);
+        entry.planned.kept = false;
+        let proposal = ChosenPicture::text_of(&rewrite.proposal);
+        entry.notes.extend(rewrite.findings.iter().cloned().map(|finding| Note { proposal, finding }));
+        entry
+    }
+
     /// Nobody has kept, reserved, changed, renamed or discarded it, chosen its picture or settled one of its warnings.
     pub(super) fn is_untouched(&self) -> bool {
-        let is_changed = self.is_changed() || self.has_chosen_picture || self.is_renamed;
+        let is_changed = self.is_changed() || self.has_chosen_picture || self.is_renamed || self.is_wished();
         let is_settled = self.findings().any(|finding| matches!(finding, Finding::Confirmed { .. }));
         self.is_open() && !self.planned.kept && !is_changed && !is_settled && !self.is_reserved()
     }

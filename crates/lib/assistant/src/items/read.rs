@@ -12,6 +12,7 @@ use jiff::civil::Date;
 use meaning::Value;
 
 use super::{each_day, settings, span, usual_end, week_end};
+use crate::week::changes::Label;
 use crate::week::notes::{Answered, Note};
 use crate::words::{shortened, visible};
 
@@ -26,6 +27,8 @@ const REOPENING_DAYS: i32 = 3;
 pub enum ReadItem {
     ForCustomers(Item),
     Instruction(Days, Settings),
+    /// It is about this post, and is used up once it is done.
+    Wish(Label),
 }
 
 /// A note that the answer has items for.
@@ -103,7 +106,7 @@ pub fn read(note: &Note, answered: &[Answered], language: Option<&str>, business
         let words = note.text.get(place.clone()).unwrap_or_default();
         let read = match item.kind {
             Some(kind) => ReadItem::ForCustomers(for_customers(note, words, kind, item, language, business)),
-            None => instruction(note, words, item, language),
+            None => item.post.clone().map_or_else(|| instruction(note, words, item, language), ReadItem::Wish),
         };
         (place, read)
     };

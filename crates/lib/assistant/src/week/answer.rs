@@ -26,6 +26,8 @@ pub struct Plan {
     /// What it read in the owner's notes.
     pub items: Vec<Answered>,
     pub posts: Vec<Post>,
+    /// What it made of the wishes, at most one for each post.
+    pub rewrites: Vec<super::changes::Answered>,
     /// The answer stops early, or one of its posts can't be read.
     pub is_incomplete: bool,
     /// The posts that a later answer of the same conversation replaces.
@@ -206,7 +208,7 @@ pub(super) fn numbers(value: Option<&Value>) -> Option<Vec<u32>> {
     (!numbers.is_empty() || !text.contains(char::is_alphabetic)).then_some(numbers)
 }
 
-fn says_yes(value: Option<&Value>) -> bool {
+pub(super) fn says_yes(value: Option<&Value>) -> bool {
     value.and_then(Value::as_bool).unwrap_or_else(|| plain(value).eq_ignore_ascii_case("true"))
 }
 

@@ -77,7 +77,7 @@ fn networks<'a>(accounts: impl Iterator<Item = &'a Account>) -> String {
     names.join(", ")
 }
 
-fn section(heading: &str, text: &str) -> String {
+pub(super) fn section(heading: &str, text: &str) -> String {
     if text.is_empty() { String::new() } else { format!("\n\n## {heading}\n\n{text}") }
 }
 
@@ -89,7 +89,7 @@ impl Week {
             ("A good post", wording::good_post(&self.without_links(), self.form)),
             ("Rules", self.rules()),
             ("Formats", formats::guide(self.form)),
-            ("Your answer", self.answer_shape()),
+            ("Your answer", self.answer_shape(r#""slot": "YYYY-MM-DD HH:MM""#)),
             ("Slots", self.slot_list()),
             ("The business", self.business()),
         ];
@@ -107,7 +107,7 @@ impl Week {
     }
 
     /// The owner's instructions and unread notes, in at most `room` characters.
-    fn told(&self, room: usize) -> String {
+    pub(super) fn told(&self, room: usize) -> String {
         let within = |heading: &str, room: usize| room.saturating_sub(length(&section(heading, " ")));
         let share = room.min(2 * Shares::of(self.form).list);
         let instructions = section(INSTRUCTIONS_HEADING, &self.instruction_list(within(INSTRUCTIONS_HEADING, share)));
@@ -115,7 +115,7 @@ impl Week {
         instructions + &section(NOTES_HEADING, &notes)
     }
 
-    fn business(&self) -> String {
+    pub(super) fn business(&self) -> String {
         let share = Shares::of(self.form).voice;
         let voice = visible(&with_voice(format!("Today is {}.", self.today), &self.persona, share));
         match self.form {
@@ -126,7 +126,7 @@ impl Week {
     }
 
     /// The owner's taste, the results and the recent posts, in at most `room` characters. The last give way first.
-    fn history(&self, room: usize) -> String {
+    pub(super) fn history(&self, room: usize) -> String {
         let share = Shares::of(self.form).list;
         let sections: [(&str, &dyn Fn(usize) -> String); 5] = [
             ("What the owner prefers", &|room| list(first_lines(self.wishes(), room))),
@@ -146,7 +146,7 @@ impl Week {
     }
 
     /// Where readers can't follow a link, and the website's name for them. Empty if all can.
-    fn without_links(&self) -> String {
+    pub(super) fn without_links(&self) -> String {
         let networks = networks(self.accounts.iter().filter(|account| !Custom::of(account.network).links));
         if networks.is_empty() {
             return networks;
@@ -170,7 +170,7 @@ impl Week {
         self.slots.iter().filter_map(|slot| Some(&self.sources.get(slot.source?)?.topic))
     }
 
-    fn rules(&self) -> String {
+    pub(super) fn rules(&self) -> String {
         let has_state = |source: &Source| PageState::of(&source.topic.source.text) != PageState::default();
         let two_languages = self.two_languages_rule();
         let rules = [
@@ -185,7 +185,7 @@ impl Week {
         rules.into_iter().flatten().collect::<Vec<_>>().join("\n")
     }
 
-    fn photo_list(&self) -> String {
+    pub(super) fn photo_list(&self) -> String {
         let most = CAPTION_MAX.min(Shares::of(self.form).captions / self.photos.len().max(1));
         let described = |photo: &Photo| {
             let page = self.sources.iter().position(|one| !photo.page.is_empty() && one.topic.url == photo.page);
@@ -220,7 +220,8 @@ impl Week {
         fenced_list("Topics and posts", first_lines(topics, share).chain(first_lines(posts, share)), room)
     }
 
-    fn answer_shape(&self) -> String {
+    /// `place` is the field that says which post it is.
+    pub(super) fn answer_shape(&self, place: &str) -> String {
         let (usual, short) = self.lengths();
         let networks = networks(self.accounts.iter());
         let networks = if networks.is_empty() { networks } else { format!(" It goes to {networks}.") };
@@ -256,7 +257,7 @@ impl Week {
   "business": "its name as the material gives it, which may differ from the one below",{look}{photo_lists}{items}
   "posts": [
     {{
-      "slot": "YYYY-MM-DD HH:MM",
+      {place},
       "format": "one of the formats",
       "title": "a few words that name its topic",
       "source": "S1",

@@ -7,6 +7,7 @@ mod answer;
 pub mod assign;
 mod brief;
 mod calendar;
+pub mod changes;
 mod check;
 pub mod code;
 pub mod edits;
@@ -61,6 +62,8 @@ pub struct Week {
     pub sources: Vec<Source>,
     /// The owner's unread notes. They are no sources, so no post can rest on them until they are items.
     pub notes: Vec<notes::Note>,
+    /// The posts that a note may have a wish for.
+    pub planned: Vec<changes::Planned>,
     /// Oldest first.
     pub instructions: Vec<Instruction>,
     pub photos: Vec<Photo>,
@@ -96,6 +99,7 @@ impl Week {
             accounts,
             sources: Vec::new(),
             notes: Vec::new(),
+            planned: Vec::new(),
             instructions: Vec::new(),
             photos: Vec::new(),
             slots: Vec::new(),

@@ -7,6 +7,7 @@ use jiff::civil::Date;
 use serde_json::{Map, Value};
 
 use super::answer::plain;
+use super::changes::Label;
 use super::code::short_id;
 use super::form::Form;
 use super::material::length;
@@ -66,8 +67,13 @@ pub struct Note {
 impl Note {
     /// It follows from the id, so that a plan needs no record of its brief.
     pub fn label(&self) -> String {
-        format!("N{}", short_id(self.id))
+        label(self.id)
     }
+}
+
+/// [`Note::label`].
+pub fn label(note: DocumentId) -> String {
+    format!("N{}", short_id(note))
 }
 
 /// An item as the writer gives it. It is untrusted input.
@@ -76,8 +82,10 @@ pub struct Answered {
     /// Its note's [label](Note::label). May be empty.
     pub note: String,
     pub words: String,
-    /// `None` for an instruction.
+    /// `None` for an instruction or a wish.
     pub kind: Option<Kind>,
+    /// The post that a wish is about.
+    pub post: Option<Label>,
     pub from: String,
     pub until: String,
     /// Days, and runs of days.
@@ -117,8 +125,10 @@ impl Answered {
     /// `None` for another object. Words of an unknown kind may be private, so they are no item either.
     pub(super) fn of(fields: &Map<String, Value>) -> Option<Self> {
         let text = |name: &str| plain(fields.get(name));
-        let kind = match text("kind").to_lowercase().as_str() {
-            "instruction" => None,
+        let named = text("kind").to_lowercase();
+        let post = if named == "wish" { Some(Label::parse(&text("post"))?) } else { None };
+        let kind = match named.as_str() {
+            "instruction" | "wish" => None,
             other => Some(serde_json::from_value(Value::from(other)).ok()?),
         };
         let weekday = |name: String| {
@@ -129,6 +139,7 @@ impl Answered {
             note: text("note"),
             words: text("words"),
             kind,
+            post,
             from: text("from"),
             until: text("until"),
             closed: entries(fields.get("closed")),
@@ -185,6 +196,7 @@ impl Week {
         } else {
             format!("{request}{EXTRA_SLOTS}{}.", extra.join(", "))
         };
+        let request = request + &self.wish_items();
         let mut room = room.saturating_sub(length(&request));
         let mut listed = String::new();
         for note in &self.notes {

@@ -11,7 +11,7 @@ use super::code::PlanCode;
 use super::json::{QUOTES, Reader, key};
 use super::left_over::LeftOver;
 use super::notes::Answered;
-use super::{Plan, Post, Unreadable, marks};
+use super::{Plan, Post, Unreadable, changes, marks};
 use crate::words::{stems, visible};
 
 /// Four a day, as a week's slots.
@@ -61,6 +61,14 @@ pub fn read_near(pasted: &str, today: Option<Date>) -> Result<(Plan, Option<Plan
                 are_items_cut = !next.strip_prefix(',').unwrap_or(next).trim_start().starts_with(']');
                 continue;
             }
+            if fields.contains_key(changes::KEY) {
+                if plan.rewrites.len() >= POSTS_MAX || here.len() - reader.rest.len() > 4 * POST_MAX {
+                    return Err(Unreadable::TooLarge);
+                }
+                left_over.mark_read(here, reader.rest);
+                plan.add_rewrite(&fields);
+                continue;
+            }
             if let Some(post) = post(&fields) {
                 if post.words().len() > 4 * POST_MAX || count >= 4 * POSTS_MAX {
                     return Err(Unreadable::TooLarge);
@@ -101,7 +109,9 @@ pub fn read_near(pasted: &str, today: Option<Date>) -> Result<(Plan, Option<Plan
     plan.quote_named_items();
     plan.add_headlines();
     match plan.posts.len() {
-        0 if !plan.items.is_empty() => Ok((Plan { left_over: left_over.into_lines(), ..plan }, code)),
+        0 if !plan.items.is_empty() || !plan.rewrites.is_empty() => {
+            Ok((Plan { left_over: left_over.into_lines(), ..plan }, code))
+        }
         0 if is_damaged => Err(Unreadable::CutOff),
         0 if text.contains(HEADING.trim_start_matches("# ")) => Err(Unreadable::IsBrief),
         0 if is_open => Err(Unreadable::CutOff),

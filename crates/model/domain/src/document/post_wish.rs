@@ -66,7 +66,7 @@ pub enum State {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Rewrite {
-    /// [`Proposal::hash_of`] the draft that the writer was shown.
+    /// Stands for the version of the draft that the writer was shown.
     pub of: ContentHash,
     pub draft: Draft,
     pub proposal: Proposal,

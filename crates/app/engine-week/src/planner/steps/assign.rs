@@ -46,6 +46,9 @@ pub(in crate::planner) async fn assign(
     if let Some(asked) = &answer.asked {
         places.retain(|place| asked.admits(place));
     }
+    let is_about_changes = answer.plan.is_about_changes();
+    // such an answer may only add posts, and only about the owner's items
+    places.retain(|place| !is_about_changes || place.entry.is_none());
     let usual = places.clone();
     let openings: Vec<Opening<'_>> = usual.iter().map(|place| opening(planner, place)).collect();
     let written: Vec<&str> = planner.history.iter().filter_map(written_text).collect();
@@ -56,6 +59,7 @@ pub(in crate::planner) async fn assign(
         let is_news = |post: &Post| items.iter().any(|item| post.quotes(&item.topic.source.text));
         keep_first(&mut offered, count, is_news, &openings, &written);
     }
+    offered.retain(|post| !is_about_changes || items.iter().any(|item| post.quotes(&item.topic.source.text)));
     let mut outcomes = pasted(&offered, &openings, &written);
     if answer.asked.as_ref().is_none_or(|asked| asked.round == Round::Whole) {
         add_extra_places(planner, &offered, &items, &mut outcomes, &mut places).await?;

@@ -1,0 +1,235 @@
+//! Takes a writer's rewrite through the checks and the design of any planned post, and keeps what wasn't asked for.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use assistant::week::changes::{Answered, Case, Completed, Stated};
+use assistant::week::findings;
+use assistant::week::looks::{Picture, Remarks};
+use contract::ApiError;
+use contract::assistant::Problem;
+use domain::Reject;
+use domain::document::card_design::CardDesign;
+use domain::document::draft_checks::Finding;
+use domain::document::planned_draft::{Format, Proposal, Topic};
+use domain::document::post_wish::Rewrite;
+use domain::hash::ContentHash;
+use domain::id::MediaId;
+use domain::looks::Design;
+use domain::post::{Content, Draft, Image, Target};
+use domain::shown;
+use engine_assistant::facts::fact_conflicts_on;
+use engine_core::engine::Engine;
+
+use super::request::add_photos;
+use crate::planner::slots::Place;
+use crate::planner::steps::{self, CheckedPlan, Placed};
+use crate::planner::stored::Entry;
+use crate::planner::{Planner, format_name};
+
+/// [`Rewrite::of`], from a label's version.
+pub(super) fn hash_of_version(version: &str) -> ContentHash {
+    ContentHash::of_request(version.as_bytes())
+}
+
+impl Planner {
+    /// It stores no post. `None` if the writer declined. The planner is for the post's accounts and time.
+    #[boxed::boxed]
+    pub(super) async fn rewrite(
+        &self,
+        entry: &Entry,
+        case: &Case,
+        answered: &Answered,
+        writer: &str,
+    ) -> Result<Option<Rewrite>, ApiError> {
+        let engine = &*self.call.engine;
+        let mut week = self.week_of_changes(&[entry]).await?.week;
+        add_photos(&mut week.photos, case.shown.photos());
+        let Some(completed) = case.complete(&week, &answered.outcome, stated(entry, case)) else { return Ok(None) };
+        let old = &entry.proposal;
+        let repeats = old.problems.iter().any(|problem| matches!(problem, Problem::TooSimilar { .. }));
+        week.posted.retain(|(_, topic)| !completed.keeps_topic || (repeats && *topic != old.topic));
+
+        // without its draft, because a wish may change even the owner's own words
+        let place = Place { entry: None, ..entry.clone().into() };
+        let posts = vec![(place, completed.post.clone())];
+        let CheckedPlan { week, remarks, mut placed, .. } =
+            steps::check(Arc::new(week), Remarks::default(), posts).await?;
+        let Placed { checked, .. } = placed.first_mut().ok_or(Reject::NotFound)?;
+        let settled = case.settle(&completed, checked);
+        if completed.keeps_topic {
+            keep_topic(&mut checked.topic, entry, case);
+        }
+        let mut found = findings::of(checked).to_vec();
+
+        let mut picture = Picture::default();
+        if !completed.keeps_pictures {
+            picture = self.pictures_by_writer(&week, &remarks, &placed).await?.pop().unwrap_or_default();
+            if completed.keeps_topic {
+                keep_design(engine, entry, &mut picture).await?;
+            }
+        }
+        let one = placed.first().ok_or(Reject::NotFound)?;
+        let composed = self.compose(&week, one, &picture, writer).await?;
+        let mut proposal = composed.proposal;
+        let draft = merged(engine, entry, &completed, composed.draft, writer).await?;
+        if completed.keeps_topic {
+            proposal.topic.reason.clone_from(&old.topic.reason);
+        }
+        if completed.keeps_pictures {
+            proposal.picture = old.picture;
+            let of_card = old.problems.iter().filter(|problem| matches!(problem, Problem::CutOff | Problem::Garbled));
+            proposal.problems.extend(of_card.cloned());
+        }
+        proposal.hash = Proposal::hash_of(&draft);
+
+        let stated = settled.into_iter().chain(completed.stated.cited.iter().cloned());
+        found.extend(stated.map(|words| Finding::Confirmed { words, against: None }));
+        found.extend(stated_against_facts(engine, entry, &draft, &completed.stated).await?);
+        found.extend(entry.findings().filter(|finding| completed.keeps_topic && carries_over(finding)).cloned());
+        found.push(Finding::Wished);
+        Ok(Some(Rewrite { of: hash_of_version(&answered.label.version), draft, proposal, findings: found }))
+    }
+}
+
+/// What the owner has confirmed or typed in the post.
+fn stated(entry: &Entry, case: &Case) -> Stated {
+    let confirmed = |finding: &Finding| match finding {
+        Finding::Confirmed { words, .. } => Some(words.clone()),
+        _ => None,
+    };
+    let caption = case.shown.texts.first().filter(|_| entry.is_edited());
+    Stated {
+        cited: Vec::new(),
+        confirmed: entry.findings().filter_map(confirmed).collect(),
+        edit: caption.map(|caption| (caption.clone(), entry.proposal.text.clone())),
+    }
+}
+
+/// Each of these counts only while the post has its words or its picture.
+const fn carries_over(finding: &Finding) -> bool {
+    matches!(
+        finding,
+        Finding::Confirmed { .. } | Finding::Outdated { .. } | Finding::Meaning { .. } | Finding::Picture { .. }
+    )
+}
+
+/// Confirms the contradictions of the facts that the owner has stated.
+#[boxed::boxed]
+async fn stated_against_facts(
+    engine: &Engine,
+    entry: &Entry,
+    draft: &Draft,
+    stated: &Stated,
+) -> Result<Vec<Finding>, ApiError> {
+    let statements = shown::statements(draft, &engine.file_texts(&draft.images()).await?);
+    let mut found = fact_conflicts_on(engine, entry.persona, &statements, entry.time.local.date()).await?;
+    // an edit or an earlier confirmation doesn't outrank a fact that has changed since
+    let wished = Stated { cited: stated.cited.clone(), ..Stated::default() };
+    found.retain(|one| wished.has(&one.found));
+    Ok(found.into_iter().map(|one| Finding::Confirmed { words: one.found, against: Some(one.expected) }).collect())
+}
+
+/// Only the quotations are the rewrite's own.
+fn keep_topic(topic: &mut Topic, entry: &Entry, case: &Case) {
+    let quotations = std::mem::take(&mut topic.source.text);
+    let item = topic.item;
+    *topic = Topic { is_passage: false, ..entry.proposal.topic.clone() };
+    topic.item = topic.item.or(item);
+    topic.source.text = quotations;
+    if let Some(link) = case.shown.link().filter(|link| link.len() <= domain::post::Card::URL_MAX) {
+        link.clone_into(&mut topic.source.link);
+    }
+}
+
+/// Gives a redrawn card the old one's background, and each photo that stays its layout and crop.
+#[boxed::boxed]
+async fn keep_design(engine: &Engine, entry: &Entry, picture: &mut Picture) -> Result<(), ApiError> {
+    let files = entry.pictures().into_iter().collect();
+    let Some(found) = engine_cards::cards_shown_by(engine, &files).await?.into_iter().next() else { return Ok(()) };
+    let old = &found.card.text.slides;
+    for (slide, before) in picture.slides.iter_mut().zip(old).filter(|(slide, before)| slide.photo == before.photo) {
+        slide.focus = before.focus;
+        slide.subject = before.subject.or(slide.subject);
+        if slide.fields.keys().eq(before.fields.keys()) {
+            slide.template.clone_from(&before.template);
+        }
+    }
+    let stored = engine.document::<CardDesign>(CardDesign::id_of(found.card.id)).await?;
+    let Some(design) = stored.and_then(|stored| stored.text.designs.into_iter().next()) else { return Ok(()) };
+    if picture.slides.first().map(|slide| slide.photo) == old.first().map(|slide| slide.photo) {
+        picture.design = Design { stress: std::mem::take(&mut picture.design.stress), ..design };
+    } else {
+        picture.design.variation = design.variation;
+    }
+    Ok(())
+}
+
+fn images(content: &Content) -> &[Image] {
+    content.parts.first().map_or(&[], |part| &part.images)
+}
+
+/// The old draft with the `new` one's words and pictures.
+#[boxed::boxed]
+async fn merged(
+    engine: &Engine,
+    entry: &Entry,
+    completed: &Completed,
+    new: Draft,
+    writer: &str,
+) -> Result<Draft, ApiError> {
+    let old = &entry.post.draft;
+    let cards = engine_cards::cards_shown_by(engine, &old.images()).await?;
+    let drawn: BTreeSet<MediaId> = cards.iter().flat_map(|found| found.files()).collect();
+    let content = |before: &Content, after: &Content| {
+        let mut content = with_words(before, after, completed.keeps_topic);
+        if let Some(part) = content.parts.first_mut() {
+            if completed.keeps_pictures {
+                part.images = images(before).to_vec();
+            } else if completed.keeps_topic {
+                // the writer is shown only the first of the owner's photos
+                part.images.extend(images(before).iter().skip(1).filter(|one| !drawn.contains(&one.media)).cloned());
+            }
+        }
+        content
+    };
+    let mut draft = Draft { base: content(&old.base, &new.base), targets: Vec::new(), ..old.clone() };
+    for Target { account, variant } in &old.targets {
+        // an account that takes only videos leaves with its Reel
+        let after = new.content_for(*account).or(completed.keeps_pictures.then_some(&new.base));
+        let Some(after) = after else { continue };
+        let variant = Some(content(variant.as_ref().unwrap_or(&old.base), after)).filter(|own| *own != draft.base);
+        draft.targets.push(Target { account: *account, variant });
+    }
+    if completed.keeps_topic {
+        draft.days = new.days.within(old.days);
+    } else {
+        draft.days = new.days;
+        draft.title = new.title;
+        draft.labels.retain(|label| Format::ALL.iter().all(|format| format_name(engine, *format) != label));
+        let room = Draft::LABELS_MAX.saturating_sub(draft.labels.len());
+        draft.labels.extend(new.labels.into_iter().take(room));
+    }
+    draft.note_model(writer);
+    Ok(draft)
+}
+
+/// `before` with the parts and the poll of `after`. Its other words, such as a first comment, go with its topic.
+fn with_words(before: &Content, after: &Content, keeps_topic: bool) -> Content {
+    let mut content = Content { parts: after.parts.clone(), ..before.clone() };
+    if !keeps_topic {
+        content.first_comment.clear();
+    }
+    let is_shown = |text: &String| before.options.texts().any(|shown| shown == text);
+    for (network, key, value) in before.options.iter() {
+        if key.starts_with("poll") || (!keeps_topic && value.texts().iter().any(is_shown)) {
+            content.options.set(network, key, None);
+        }
+    }
+    for (network, key, value) in after.options.iter() {
+        if content.options.get(network, key).is_none() {
+            content.options.set(network, key, Some(value.clone()));
+        }
+    }
+    content
+}
