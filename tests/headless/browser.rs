@@ -205,6 +205,11 @@ fn exports_and_the_recovery_key_are_downloads_that_leave_no_copy() {
     assert_eq!(names_in(&unpacked.join("images")).len(), 1, "{image}");
     assert_eq!(names_in(&laptop.profile().join("exports")), [""; 0]);
 
+    let bundle = served.post("save_claude_bundle", json!({}));
+    let (reply, file) = bundle.download();
+    assert!(reply["path"] == "sendoff.mcpb" && file.starts_with(b"PK"));
+    assert_eq!(names_in(&laptop.profile().join("exports")), [""; 0]);
+
     let protection = json!({ "protection": "passphrase", "passphrase": PASSPHRASE });
     let key = ask(&served, "create_vault", json!({ "protection": protection }))["key"].take();
     let saved = served.post("save_recovery_key", json!({ "key": key }));

@@ -1,5 +1,7 @@
 //! `sendoff mcp`, as the official SDK's client sees it.
 
+mod claude_bundle;
+
 use std::process::Command;
 
 use base64::Engine as _;
@@ -15,7 +17,11 @@ use crate::personas::add_persona;
 
 /// Runs one request through the MCP Inspector's command line. `None` if it isn't installed.
 fn inspect(device: &Device, arguments: &[&str]) -> Option<Result<Value, String>> {
-    let (root, server) = (counterparts()?, device.command(&["mcp"]));
+    inspect_server(&device.command(&["mcp"]), arguments)
+}
+
+fn inspect_server(server: &Command, arguments: &[&str]) -> Option<Result<Value, String>> {
+    let root = counterparts()?;
     let mut inspector = Command::new(root.join("bin/node"));
     inspector.current_dir(root.join("mcp/node_modules/@modelcontextprotocol/inspector-cli/build")).arg("index.js");
     inspector.arg(server.get_program()).args(arguments).arg("--").args(server.get_args());

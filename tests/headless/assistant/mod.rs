@@ -24,6 +24,7 @@ mod providers;
 mod question_replies;
 mod questions;
 mod real;
+mod signed_in_apis;
 mod suggestions;
 mod text_models;
 mod touched_drafts;

@@ -5,6 +5,7 @@
 use std::env::consts::OS;
 use std::io::{self, Write as _};
 use std::path::Path;
+use std::sync::Arc;
 
 use contract::claude_bundle::{ClaudeBundleSaved, SaveClaudeBundle};
 use contract::status::{GetProgram, Program};
@@ -24,7 +25,9 @@ const ICON: &[u8] = include_bytes!("../../../../icons/128x128@2x.png");
 #[handler]
 async fn save_claude_bundle(call: &Call, _: SaveClaudeBundle) -> Result<ClaudeBundleSaved, ApiError> {
     let server = server(&call.host).await?;
-    let manifest = manifest(call.host.version(), &server, &call.run(GetProgram {}).await?);
+    // the sample has no vault
+    let own = Call { engine: Arc::clone(call.host.teams().own()), ..call.clone() };
+    let manifest = manifest(call.host.version(), &server, &own.run(GetProgram {}).await?);
     let folder = call.host.documents().to_owned();
     let saved = blocking(move || {
         let path = folder.join("sendoff.mcpb");

@@ -85,6 +85,29 @@ async fn a_busy_provider_is_asked_three_more_times_with_growing_waits() {
 }
 
 #[tokio::test]
+async fn a_plan_is_asked_again_while_it_is_unavailable_but_not_once_it_is_used_up() {
+    // without a content type
+    let events = |events: &[Value]| {
+        reply(200, "", &events.iter().map(|event| format!("data: {event}\n\n")).collect::<Vec<_>>().concat())
+    };
+    let failed = |code: &str| {
+        let error = json!({ "code": format!("subscription_sharing_{code}") });
+        events(&[json!({ "type": "response.failed", "response": { "error": error } })])
+    };
+    let rye =
+        [json!({ "type": "response.output_text.delta", "delta": "Rye" }), json!({ "type": "response.completed" })];
+    let (endpoint, requests) =
+        server(&[failed("usage_unavailable"), events(&rye), failed("usage_limit_exceeded")]).await;
+    let endpoint = endpoint.with_plan_token("token").with_retries(|_| async {});
+    assert_eq!(chat(&endpoint).await.unwrap(), "Rye");
+    assert!(matches!(chat(&endpoint).await, Err(Error::PlanUsedUp(_))));
+    assert_eq!(
+        *requests.lock().unwrap(),
+        vec![json!({ "model": "m", "input": [], "store": false, "stream": true }); 3]
+    );
+}
+
+#[tokio::test]
 async fn the_wait_is_as_long_as_the_provider_asks() {
     let after =
         |value: &str| reply(429, &format!("date: Fri, 01 Jan 2027 12:00:00 GMT\r\nretry-after: {value}\r\n"), "");

@@ -135,6 +135,11 @@ impl Programs for PaperPrograms {
         there.then(|| SystemPrograms::from_environment().find(name)).flatten()
     }
 
+    fn command_line(&self) -> Option<engine::ports::CommandLine> {
+        let program = crate::programs::sendoff().to_str()?.to_owned();
+        Some(engine::ports::CommandLine { program, arguments: Vec::new() })
+    }
+
     fn built_in_plugins(&self) -> Option<PathBuf> {
         SystemPrograms::from_environment().built_in_plugins()
     }
