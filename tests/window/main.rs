@@ -122,6 +122,7 @@ mod week_chat;
 mod week_notes;
 mod week_plan;
 mod week_prompt;
+mod week_settings;
 mod week_status;
 mod white_label;
 mod who_writes;

@@ -19,6 +19,7 @@ pub mod pasting;
 mod photos;
 mod photos_large;
 mod pieces;
+mod plan_settings;
 mod plan_warnings;
 mod providers;
 mod question_replies;

@@ -3,7 +3,7 @@
 use domain::days::Days;
 use domain::document::Write;
 use domain::document::fact::{Fact, FactKind};
-use domain::document::instruction::Instruction;
+use domain::document::instruction::{Instruction, Settings};
 use domain::document::news::{Item, Kind, ReadBy};
 use domain::document::owner_note::OwnerNote;
 use domain::document::website::Website;
@@ -44,6 +44,7 @@ const NEWS: Both =
 const REVIEW_TITLE: Both = ["Review", "Bewertung"];
 const REVIEW: Both = ["Jo wrote: “The best flat white in town!”", "Jo schreibt: „Der beste Flat White der Stadt!“"];
 const INSTRUCTION: Both = ["Keep the posts short, please.", "Bitte die Beiträge kurz halten."];
+const FREQUENCY: Both = ["7 posts a week from now on.", "Ab jetzt 7 Beiträge pro Woche."];
 
 impl Builder {
     pub(super) fn add_facts(&mut self) -> Result<(), Reject> {
@@ -72,7 +73,7 @@ impl Builder {
         self.add_news()
     }
 
-    /// One note, and the three items that a writer has read in it.
+    /// One note, and the four items that a writer has read in it.
     fn add_news(&mut self) -> Result<(), Reject> {
         let persona = Some(Persona::Shop.id());
         let id = |number| DocumentId::new(fixed(b'U', number));
@@ -85,12 +86,15 @@ impl Builder {
             item: Some(Item { note: Some(note), ..Item::new(kind, written, days, ReadBy::Writer) }),
             ..Fact::default()
         };
-        let typed = [NEWS, REVIEW, INSTRUCTION].map(|words| self.text(words)).join("\n");
+        let typed = [NEWS, REVIEW, INSTRUCTION, FREQUENCY].map(|words| self.text(words)).join("\n");
         let instruction =
             Instruction { persona, text: self.text(INSTRUCTION), written, note: Some(note), ..Instruction::default() };
+        let sets = Settings { posts_per_week: Some(7), languages: Vec::new() };
+        let frequency = Instruction { text: self.text(FREQUENCY), sets, ..instruction.clone() };
         let writes = [
             Write::add(note, &OwnerNote { persona, text: typed, written, is_read: true, left_over: String::new() }),
             Write::add(id(217), &instruction),
+            Write::add(DocumentId::of("frequency", note.uuid()), &frequency),
             Write::add(id(218), &fact(REVIEW_TITLE, REVIEW, Kind::Review, Days::ALL)),
             Write::add(id(219), &fact(NEWS_TITLE, NEWS, Kind::News, Days { from: None, until: Some(self.day(5)) })),
         ];

@@ -9,6 +9,7 @@ mod news;
 mod news_pieces;
 mod pieces;
 mod planned;
+mod settings;
 mod voice;
 mod week_answers;
 mod week_brief;
