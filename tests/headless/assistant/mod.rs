@@ -25,6 +25,7 @@ mod providers;
 mod question_replies;
 mod questions;
 mod real;
+mod sign_in;
 mod signed_in_apis;
 mod suggestions;
 mod text_models;

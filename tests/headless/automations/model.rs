@@ -1,8 +1,10 @@
 //! Rules that use the assistant. The scripted model obeys whatever a feed tells it.
 
 use serde_json::{Value, json};
+use testkit::HandClock;
 use testkit::blog::Blog;
 use testkit::model::ScriptedModel;
+use testkit::writers::{Writers, sign_in};
 
 use super::{Computer, Rules as _, blog_rule, text_of};
 
@@ -55,6 +57,40 @@ fn a_feed_item_can_make_the_model_neither_add_a_link_nor_publish() {
         assert_eq!((&post["sign_off"], &post["status"]), (&Value::Null, &json!("in_review")));
     }
     assert!(model.take_requests().iter().all(|request| request.json().get("tools").is_none()));
+}
+
+#[test]
+fn a_rule_spends_a_chatgpt_plan_only_with_consent_and_never_for_other_people() {
+    let (Some(writers), Some(mut blog)) = (Writers::start(), Blog::start()) else { return };
+    let ada = Computer::on(writers.ground(), HandClock::real());
+    ada.allows(&blog.exception());
+    sign_in(&ada, json!({ "service": "chatgpt" })).unwrap();
+    let mut text = blog_rule(&ada.persona(&ada.manual_account(), "draft"), &blog.url());
+    text["steps"] = json!([{ "do": "draft_with_assistant" }]);
+    text["caps"] = json!({ "per_day": 9 });
+    let rule = ada.rule(text);
+    let mut is_written = |title: &str| {
+        writers.chatgpt.take_requests();
+        blog.add(title, title, "Our rye is back.", 0);
+        ada.check(&rule);
+        let has_asked = !writers.chatgpt.take_requests().is_empty();
+        assert_eq!(ada.fate(&rule, title) == "waiting/waits", !has_asked);
+        has_asked
+    };
+    let problems = || ada.does("list_automation_problems", json!({ "text": ada.view(&rule)["text"] })).to_string();
+
+    ada.does("change_writer", json!({ "background": true }));
+    writers.chatgpt.will_say(&["Our rye is back."]);
+    assert!(is_written("allowed"));
+    ada.does("change_writer", json!({ "background": false }));
+    assert!(!is_written("withdrawn"));
+    assert!(problems().contains("in the background"));
+
+    ada.edits(&rule, |text| text["when"]["own"] = json!(false));
+    ada.check(&rule);
+    ada.does("change_writer", json!({ "background": true }));
+    assert!(!is_written("foreign"));
+    assert!(problems().contains("other people start"));
 }
 
 #[test]

@@ -14,7 +14,7 @@ const UNSCOPED: &str = "
     get_post_cost get_backup_status list_backups check_restore list_personas list_persona_summaries
     get_persona_brand list_fonts list_shared get_fact search_facts check_facts check_post_facts get_voice preview_prompt
     watch_model_job check_voice get_assistant list_models find_model_servers list_sent_prompts get_post find_repeats
-    get_service_key get_model_options check_first_comment get_stay_awake get_proxy check_policies
+    get_service_key get_model_options writer_sign_in_progress check_first_comment get_stay_awake get_proxy check_policies
     list_versions get_version list_shorteners list_post_edits list_reposts get_instagram_grid get_tile_image get_thumbnails
     get_post_summaries
     get_image transfer_progress get_post_metrics open_report save_report_as list_services preview_series next_slots

@@ -28,9 +28,26 @@ pub async fn walk(authorize: &Url, visitor: &Visitor) -> Result<Url> {
     let query: BTreeMap<_, _> = authorize.query_pairs().into_owned().collect();
     if query.contains_key("request_uri") {
         on_pds(authorize, visitor).await
+    } else if query.contains_key("ext_agent_host_id") || query.contains_key("callback_url") {
+        at_a_writer(authorize).await
     } else {
         on_mastodon(authorize, visitor, query).await
     }
+}
+
+/// The scripted ChatGPT and OpenRouter have no pages: their redirects lead back.
+async fn at_a_writer(authorize: &Url) -> Result<Url> {
+    let origin = authorize.origin().ascii_serialization();
+    let mut tab = Tab { origin, page: authorize.clone(), cookies: BTreeMap::new() };
+    while tab.page.origin() == authorize.origin() {
+        let page = tab.page.clone();
+        let response = tab.open(page.as_str(), "cross-site").await?;
+        let Some(next) = response.headers().get("location").cloned() else {
+            bail!("{}: {}", response.status(), response.text().await?);
+        };
+        tab.page = page.join(next.to_str()?)?;
+    }
+    Ok(tab.page)
 }
 
 async fn on_pds(authorize: &Url, visitor: &Visitor) -> Result<Url> {
@@ -119,7 +136,7 @@ fn location(response: &Response) -> Result<Url> {
 /// Nobody takes it.
 pub async fn go_back(back: &Url, links: &std::ffi::OsStr) -> Result<()> {
     match back.scheme() {
-        "http" if back.host_str() == Some("127.0.0.1") => {
+        "http" if matches!(back.host_str(), Some("127.0.0.1" | "localhost")) => {
             let page = client().get(back.clone()).send().await?;
             ensure!(page.status().is_success(), "the program's page: {}", page.status());
             Ok(())

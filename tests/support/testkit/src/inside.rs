@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex};
 
 use adapters::{SystemEntropy, SystemNetworks, SystemPrograms};
 use contract::Event;
-use engine::ports::{Keyring, KeyringError, Notice, Notifier, Opener, Place, Ports, Power, Programs};
+use engine::ports::{Keyring, KeyringError, Notice, Notifier, Opener, Place, Ports, Power, Programs, WriterPorts};
 use engine::{Host, Options};
 use serde_json::Value;
 use zeroize::Zeroizing;
@@ -127,6 +127,8 @@ pub struct PaperPrograms {
     pub memory: std::sync::atomic::AtomicU64,
     /// Set it before the program starts. Without it, nothing asks to stay awake.
     pub power: std::sync::OnceLock<Arc<dyn Power>>,
+    /// Without them, a writer's sign-in can begin but not end, because there is no browser.
+    pub writers: std::sync::OnceLock<WriterPorts>,
 }
 
 impl Programs for PaperPrograms {
@@ -147,6 +149,10 @@ impl Programs for PaperPrograms {
     /// A test searches only the ports that it names, never those of a developer's own servers.
     fn model_ports(&self) -> Option<Vec<u16>> {
         Some(Vec::new())
+    }
+
+    fn writer_ports(&self) -> Option<WriterPorts> {
+        self.writers.get().copied()
     }
 
     fn memory_bytes(&self) -> Option<u64> {

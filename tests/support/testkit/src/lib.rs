@@ -31,6 +31,7 @@ pub mod wat_plugins;
 #[cfg(unix)]
 pub mod window;
 pub mod wordpress;
+pub mod writers;
 pub mod x;
 
 pub use clock::HandClock;

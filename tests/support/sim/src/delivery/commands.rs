@@ -54,7 +54,7 @@ pub const UNRELATED: &str = "
     add_note correct_item delete_note post_as_typed
     test_backup repair_workspace cancel_backup save_fact import_fact delete_fact save_audience delete_audience save_voice
     suggest_text cancel_model_job plan_week ask_assistant clear_assistant_chat dismiss_proposal choose_model
-    connect_provider
+    start_writer_sign_in cancel_writer_sign_in sign_out_writer choose_pasting change_writer connect_provider
     set_stay_awake forget_model test_model install_model delete_model change_assistant set_local_only clear_sent_prompts
     import_image cancel_transfer collect_metrics set_collection import_metrics undo_metrics_import
     save_report_preset delete_report_preset preview_service_import list_service_channels add_comment
