@@ -3,7 +3,11 @@
 use assistant::week::looks::Picture;
 use contract::ApiError;
 use contract::week_brief::WeekImported;
+use domain::document::persona_look::PersonaLook;
 use domain::job::{DAY_S, plus};
+use domain::looks::Look;
+use domain::team::Right;
+use engine_core::dispatch::Call;
 use futures::future::join_all;
 
 use super::{Answer, CheckedPlan, Placed};
@@ -35,6 +39,7 @@ pub(in crate::planner) async fn design(
 
     // the cards are signed with it
     name::settle(&planner.call, &plan.week, &plan.remarks, result).await?;
+    settle_look(&planner.call, plan.remarks.look, result).await?;
     let pictures = planner.pictures_by_writer(&plan.week, &plan.remarks, &plan.placed).await?;
     // drawing takes most of the time, and the host limits how many pictures are drawn at once
     let mut composing = Vec::new();
@@ -61,6 +66,21 @@ async fn compose_once(
         Some(earlier) => Ok(earlier.clone()),
         None => planner.compose(&plan.week, post, picture, &answer.writer).await,
     }
+}
+
+/// The writer's look replaces one that Sendoff guessed. It then stays, so that later weeks look alike.
+#[boxed::boxed]
+async fn settle_look(call: &Call, look: Option<Look>, result: &mut WeekImported) -> Result<(), ApiError> {
+    let engine = &*call.engine;
+    let Some(persona) = call.persona().filter(|_| look.is_some()) else { return Ok(()) };
+    let stored = engine.document::<PersonaLook>(PersonaLook::id_of(persona)).await?;
+    let Some(base) = stored.filter(|stored| stored.text.is_guessed()) else { return Ok(()) };
+    if engine.team.is_none() || engine.may(Right::Personas).await? {
+        let chosen = PersonaLook { look, ..base.text.clone() };
+        let (_, undo) = engine.save_document(Some(base.id), &chosen, Some(&base.text)).await?;
+        result.undo.splice(0..0, undo);
+    }
+    Ok(())
 }
 
 /// Unlinks a post from its idea if an earlier post or another draft has that idea.
