@@ -62,7 +62,7 @@ fn the_number_changes_the_queues_days_and_keeps_its_hour() {
     assert_eq!(settings(&laptop), json!({ "posts_per_week": 3, "fewest_posts": 1, "languages": ["en"] }));
     let before = slots(&laptop);
     let raised = set_count(&laptop, 4);
-    assert_eq!(slots(&laptop), json!([{ "time": "09:00:00", "days": ["MO", "WE", "TH", "FR"] }]));
+    assert_eq!(slots(&laptop), json!([{ "time": "09:00:00", "days": ["MO", "WE", "FR", "SA"] }]));
     undo(&laptop, &raised);
     assert_eq!(slots(&laptop), before);
     assert_eq!(set_count(&laptop, 3)["undo"], json!([]));
@@ -102,7 +102,7 @@ fn a_lower_number_removes_only_untouched_drafts_and_teaches_nothing() {
 fn a_queue_that_other_personas_use_is_never_changed() {
     let laptop = Computer::at(MONDAY);
     let persona = set_up(&laptop, &["x"]);
-    let account = ask(&laptop, "list_accounts", json!({}))[0]["account"]["id"].take();
+    let account = ask(&laptop, "list_personas", json!({}))[0]["persona"]["text"]["accounts"][0].take();
     add_persona(&laptop, "Cafe", &json!([account]));
     let times = json!([{ "time": "15:00:00", "days": ["TU", "SA"] }]);
     let text = json!({ "name": "Shared", "persona": null, "accounts": [account], "zone": "UTC", "slots": times });

@@ -29,7 +29,8 @@ fn best(chosen: &BTreeSet<Weekly>, offered: impl Iterator<Item = Weekly>) -> Opt
     offered.filter(|one| !chosen.contains(one)).min_by_key(|(day, _)| {
         let distances = chosen.iter().map(|(other, _)| distance(*day, *other));
         let on_that_day = distances.clone().filter(|distance| *distance == 0).count();
-        (on_that_day, Reverse(distances.min()), PREFERRED_DAYS.iter().position(|preferred| preferred == day))
+        let room = (distances.clone().min(), distances.sum::<usize>());
+        (on_that_day, Reverse(room), PREFERRED_DAYS.iter().position(|preferred| preferred == day))
     })
 }
 
