@@ -4,10 +4,12 @@ use std::time::Duration;
 
 use base64::Engine as _;
 use serde_json::{Value, json};
+use testkit::model::Reply;
 use testkit::picture::{camera_jpeg, scene};
 use testkit::sites::Site;
 use testkit::window::{Input, Window, key};
-use testkit::{BlueskyPerson, servers, until, until_is};
+use testkit::writers::Writers;
+use testkit::{BlueskyPerson, Pds, servers, until, until_is};
 
 use crate::cards::design;
 use crate::desk::{Desk, PATIENCE, add_manual, by_id, inspect};
@@ -123,10 +125,8 @@ fn wait_for_focus(window: &Window, field: &str) {
     until(field, PATIENCE, || window.focus().starts_with(field).then_some(()));
 }
 
-#[test]
-fn a_week_is_scheduled_from_a_website_in_at_most_eight_actions() {
-    let (Some((pds, _)), Some(desk)) = (servers::servers(), Desk::new()) else { return };
-    let (site, ada) = (Site::bakery(), BlueskyPerson::new(pds, "ada"));
+/// Reads the bakery's website from the welcome screen of an empty profile, and counts the actions from there on.
+fn read_website(desk: &Desk, pds: &Pds, site: &Site, ada: &BlueskyPerson) -> (Window, Input) {
     let window = desk.open_welcome();
     let links = format!("https://bsky.app/profile/{}\"></a><a href=\"https://www.instagram.com/", ada.handle);
     site.put("/", 200, HOME.replace("https://instagram.example/", &links));
@@ -144,6 +144,94 @@ fn a_week_is_scheduled_from_a_website_in_at_most_eight_actions() {
     input.type_text(&site.url());
     input.press("Return");
     window.see_within("Here’s what Sendoff found", READING);
+    (window, input)
+}
+
+fn schedule_within_eight_actions(window: &Window) {
+    by_id(window, "plan-schedule-all").click();
+    by_id(window, "plan-outcome");
+    let counted = actions(window);
+    println!("{counted} actions");
+    assert!(counted <= 8, "{counted} actions");
+}
+
+fn account_on(window: &Window, network: &str) -> Value {
+    let accounts = window.call("list_accounts", &json!({}));
+    accounts.as_array().unwrap().iter().find(|view| view["account"]["network"] == network).unwrap().clone()
+}
+
+/// Connects the manual Bluesky account, and has it publish the week's first post with its picture.
+fn publish_first(window: &Window, ada: &BlueskyPerson, draft: &Value) {
+    let account = account_on(window, "bluesky")["account"]["id"].take();
+    let password = ada.app_password("sendoff");
+    let sign_in =
+        json!({ "network": "bluesky", "server": "", "handle": ada.handle, "password": password, "reconnect": account });
+    window.call("connect_with_password", &sign_in);
+    let first = window.call("get_post", &json!({ "post": draft["post"] }))["post"].take();
+    window.call("publish_now", &json!({ "post": first["id"], "read": first["version"] }));
+    let sent = until("the post is on the PDS", READING, || ada.posts_with("is called Mabel").pop());
+    let blob = ada.blob(sent["value"]["embed"]["images"][0]["image"]["ref"]["$link"].as_str().unwrap());
+    let stored = window.call("get_image", &json!({ "media": draft["image"]["media"], "size": "full" }))["data"].take();
+    assert!(stored == base64::engine::general_purpose::STANDARD.encode(blob), "the PDS has the new picture");
+}
+
+#[test]
+fn a_website_and_a_sign_in_give_a_scheduled_week_in_at_most_eight_actions_with_nothing_pasted() {
+    let (Some((pds, _)), Some(writers), Some(mut desk)) = (servers::servers(), Writers::start(), Desk::new()) else {
+        return;
+    };
+    let site = Site::bakery();
+    let ada = BlueskyPerson::new(pds, "ada");
+    let (variable, ports) = writers.environment();
+    desk.set(variable, &ports);
+    desk.browser(&ada, "ada");
+    let (window, _) = read_website(&desk, pds, &site, &ada);
+    let window = &window;
+    by_id(window, "website-accept").click();
+    until("the week is offered", READING, || window.look_for("//*[@id='plan-write-week']"));
+    inspect(window, "website-unwritten");
+
+    let brief = window.call("get_week_brief", &json!({}))["text"].take();
+    let brief = brief.as_str().unwrap();
+    let whole = answer(brief, week(brief));
+    let (start, rest) = whole.split_at(whole.find("Cakes to order").unwrap());
+    let (reply, gate) = Reply::held(start, Reply::text(rest));
+    writers.chatgpt.will([reply, Reply::text("All is well.")]);
+    by_id(window, "plan-write-week").click();
+    by_id(window, "writer-chatgpt").click();
+    shows(window, "#week-plan[data-writing='true'] .planned-post img", 1);
+    window.see("Writing post 2 of 7");
+    inspect(window, "website-arriving");
+    gate.open();
+    shows(window, "#week-plan[data-writing='false'] .planned-post img", 7);
+    let requests = writers.chatgpt.take_requests();
+    assert_eq!(requests.len(), 2, "the plan and the last look");
+    assert!(requests.iter().all(|request| request.text().contains("data:image/")), "the writer sees the pictures");
+    let planned = drafts(window);
+    inspect(window, "website-weekly-offer");
+    schedule_within_eight_actions(window);
+    assert_eq!(window.call("count_posts", &json!({}))["scheduled"], 7, "{planned:#?}");
+
+    // one click gives the consent and turns the rule on
+    let has_consent = || window.call("get_assistant", &json!({}))["writer"]["background"].take();
+    let is_weekly = || window.call("list_automations", &json!({}))["automations"][0]["text"]["enabled"].take();
+    assert_eq!(json!([has_consent(), is_weekly()]), json!([false, null]));
+    by_id(window, "plan-weekly-yes").click();
+    shows(window, "#plan-weekly", 0);
+    assert_eq!(json!([has_consent(), is_weekly()]), json!([true, true]));
+    assert_eq!(window.call("list_automations", &json!({}))["automations"][0]["level"], "draft");
+    window.show("#/settings/ai", "#weekly-plan-0[aria-checked='true']");
+    by_id(window, "weekly-plan-0").click();
+    until_is("the rule", &json!(false), PATIENCE, is_weekly);
+
+    publish_first(window, &ada, &planned[0]);
+}
+
+#[test]
+fn a_week_is_scheduled_from_a_website_in_at_most_eight_actions() {
+    let (Some((pds, _)), Some(desk)) = (servers::servers(), Desk::new()) else { return };
+    let (site, ada) = (Site::bakery(), BlueskyPerson::new(pds, "ada"));
+    let (window, input) = read_website(&desk, pds, &site, &ada);
     optional(&window, || pick_a_look(&window, &input));
     inspect(&window, "website-proposal");
     by_id(&window, "website-accept").click();
@@ -165,30 +253,15 @@ fn a_week_is_scheduled_from_a_website_in_at_most_eight_actions() {
     let planned = drafts(&window);
     let picture = &planned[0]["image"]["media"];
     assert_eq!(design(&window, picture)["look"], "soft");
-    by_id(&window, "plan-schedule-all").click();
-    by_id(&window, "plan-outcome");
-    let counted = actions(&window);
-    println!("{counted} actions");
-    assert!(counted <= 8, "{counted} actions");
+    schedule_within_eight_actions(&window);
 
     assert_eq!(window.call("count_posts", &json!({}))["scheduled"], 7, "{planned:#?}");
     assert!(planned.iter().all(|draft| draft["image"].is_object() && draft["model"] == "Scripted"), "{planned:#?}");
-    let accounts = window.call("list_accounts", &json!({}));
-    let on = |network: &str| accounts.as_array().unwrap().iter().find(|view| view["account"]["network"] == network);
-    let [instagram, bluesky] = ["instagram", "bluesky"].map(|network| on(network).unwrap());
+    let [instagram, bluesky] = ["instagram", "bluesky"].map(|network| account_on(&window, network));
     assert_eq!(instagram["account"]["profile"]["handle"], "harbourbakery");
     assert_eq!([&instagram["waiting"], &bluesky["waiting"]], [7, 7]);
 
-    // a manual account that is connected later publishes the week's pictures
-    let password = ada.app_password("sendoff");
-    let sign_in = json!({ "network": "bluesky", "server": "", "handle": ada.handle, "password": password, "reconnect": bluesky["account"]["id"] });
-    window.call("connect_with_password", &sign_in);
-    let first = window.call("get_post", &json!({ "post": planned[0]["post"] }))["post"].take();
-    window.call("publish_now", &json!({ "post": first["id"], "read": first["version"] }));
-    let sent = until("the post is on the PDS", READING, || ada.posts_with("is called Mabel").pop());
-    let blob = ada.blob(sent["value"]["embed"]["images"][0]["image"]["ref"]["$link"].as_str().unwrap());
-    let stored = window.call("get_image", &json!({ "media": picture, "size": "full" }))["data"].take();
-    assert!(stored == base64::engine::general_purpose::STANDARD.encode(blob), "the PDS has the new picture");
+    publish_first(&window, &ada, &planned[0]);
 }
 
 #[test]

@@ -58,7 +58,7 @@ pub(super) struct Drafting<'a> {
 
 /// A conversation that starts with the week's brief, and the contact sheet to send with it.
 #[boxed::boxed]
-pub(super) async fn prepare<'a>(
+async fn prepare<'a>(
     call: &'a Call,
     model: &'a Model,
     week: Week,
@@ -75,7 +75,7 @@ pub(super) async fn prepare<'a>(
 }
 
 /// An unreadable answer is a plan without posts.
-pub(super) async fn read(answer: String, near: Date) -> Result<Plan, ApiError> {
+async fn read(answer: String, near: Date) -> Result<Plan, ApiError> {
     blocking(move || pasted::read_near(&answer, Some(near)).map(|(plan, _)| plan).unwrap_or_default()).await
 }
 
