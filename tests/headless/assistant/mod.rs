@@ -21,6 +21,7 @@ mod photos_large;
 mod pieces;
 mod plan_settings;
 mod plan_warnings;
+mod post_changes;
 mod providers;
 mod question_replies;
 mod questions;

@@ -322,7 +322,7 @@ fn a_websites_passage_is_scheduled_only_after_a_person_has_kept_or_edited_it() {
     let week = passages();
     assert_eq!(week.len(), 3, "{week:?}");
     scene.choose("tiny");
-    scene.model.will_say(&[&answer(&week[0], "See you!")]);
+    scene.model.will_say(&["I can't write JSON.", &answer(&week[0], "See you!")]);
     scene.ask("replace_planned_draft", json!({ "post": week[0]["post"], "with": "wording" }));
     assert_eq!(passages()[0]["model"], "tiny");
 

@@ -321,6 +321,7 @@ impl Gym {
         let pictured = planned.as_array().unwrap().iter().find(|draft| !draft["image"].is_null()).unwrap();
         self.run(owner, "change_photo", json!({ "post": pictured["post"], "photo": logo }));
         self.run(owner, "add_comment", json!({ "post": pictured["post"], "text": "Good" }));
+        self.run(owner, "ask_for_change", json!({ "post": pictured["post"], "wish": { "words": "Say zenithwish" } }));
         let other = planned.as_array().unwrap().iter().find(|draft| draft["post"] != pictured["post"]).unwrap();
         self.run(owner, "discard_planned_drafts", json!({ "posts": [other["post"]] }));
         self.run(owner, "explain_discard", json!({ "post": other["post"], "reason": "untrue" }));

@@ -25,6 +25,8 @@ const WITHOUT_A_ROW: &[&str] = &[
     change_slide redraw_cards settle_merge settle_refused correct_outdated_post fix_plan_warning save_news delete_news add_account_to_drafts
     correct_item delete_note post_as_typed import_second_reading confirm_plan_warning
     answer_reel_question",
+    // They edit a draft and sign it off in the same way (`assistant/post_changes.rs`).
+    "ask_for_change carry_out_changes accept_post_change",
     // It takes only a draft without accounts, which can't go out.
     "assign_persona",
     // They leave out a post that has any obstacle, or read only what is past (`delivery/missed.rs`).

@@ -117,6 +117,8 @@ fn no_reading_command_shows_another_personas_part_of_the_sample() {
             "list_questions",
             "list_news",
             "list_notes",
+            "list_post_changes",
+            "get_change_request",
             "get_dates",
             "preview_review",
             "get_week_brief",

@@ -13,6 +13,7 @@ mod settings;
 mod voice;
 mod week_answers;
 mod week_brief;
+mod week_changes;
 mod week_checks;
 mod week_findings;
 mod week_pictures;

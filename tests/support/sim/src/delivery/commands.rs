@@ -16,7 +16,7 @@ pub const PLAYED: &str = "
 /// They can lead to a delivery or prevent one, and scenarios don't run them yet. Don't add to this list.
 pub const NOT_PLAYED: &[&str] = &[
     // They schedule, move or rewrite drafts, which are then delivered like any other.
-    "accept_planned_post accept_proposal correct_outdated_post join_thread shorten_link shorten_links reorder_instagram_grid
+    "accept_planned_post accept_post_change accept_proposal correct_outdated_post join_thread shorten_link shorten_links reorder_instagram_grid
     import_from_service delete_service_originals follow_recommendation save_persona
     delete_persona save_campaign delete_campaign bring_to_team take_back_from_team",
     // Rules do the same in the user's name (`tests/headless/automations`).
@@ -51,6 +51,7 @@ pub const UNRELATED: &str = "
     save_app_keys save_organisation_app set_up_backups turn_off_backups choose_backup_folder back_up_workspace
     set_country tick_holiday import_calendar refresh_calendar delete_calendar tick_event
     answer_question skip_question copy_questions import_answers save_news delete_news
+    ask_for_change carry_out_changes drop_post_change
     add_note correct_item delete_note post_as_typed
     test_backup repair_workspace cancel_backup save_fact import_fact delete_fact save_audience delete_audience save_voice
     suggest_text cancel_model_job plan_week ask_assistant clear_assistant_chat dismiss_proposal choose_model

@@ -1,0 +1,332 @@
+//! Asking for a change to a post: by copy and paste, and with a connected writer.
+
+use serde_json::{Value, json};
+use testkit::model::Reply;
+use testkit::{TeamServer, picture, until};
+
+use super::Scene;
+use super::week_plan::{drafts, edit, list, next_week, schedule, set_up, stored};
+use crate::ada::{self, Program, ask};
+use crate::personas::add_persona;
+use crate::teams::{PATIENCE, bakery};
+
+const RYE: &str = "Dense, moist and full of seeds, and good with everything. Our seeded rye is £5.20.";
+const SHORT: &str = "Our seeded rye is £5.20.";
+const PRICE: &str = "Our seeded rye costs £5.20";
+
+/// An offer with a photo, and a second post. Returns the persona and the plan's answer.
+fn write_week(program: &impl Program) -> (Value, String) {
+    let persona = set_up(program, &["instagram", "x"]);
+    ada::import(program, "rye.png", &picture::png(900, 700, 1)).unwrap();
+    let brief = ask(program, "get_week_brief", json!({ "from": next_week() }));
+    let slot = |at: usize| brief["slots"][at]["local"].as_str().unwrap().replace('T', " ");
+    let answer = json!({ "posts": [
+        { "slot": slot(0), "format": "offer", "title": "Rye", "text": RYE, "hashtags": ["rye"], "support": [PRICE],
+            "photo": brief["photos"][0][0], "card": { "headline": "Seeded rye", "price": "£5.20" } },
+        { "slot": slot(1), "format": "tip", "title": "Buns", "text": "Each cardamom bun is knotted by hand.",
+            "support": ["Knotted by hand each morning"], "card": { "headline": "A bun in the making" } },
+    ] });
+    ask(program, "import_week_plan", json!({ "text": answer.to_string() }));
+    (persona, answer.to_string())
+}
+
+fn wish(program: &impl Program, draft: &Value, wish: Value) -> Value {
+    ask(program, "ask_for_change", json!({ "post": draft["post"], "wish": wish }))
+}
+
+fn request(program: &impl Program) -> String {
+    ask(program, "get_change_request", json!({}))["text"].as_str().unwrap().to_owned()
+}
+
+fn labels(request: &str) -> Vec<String> {
+    let headings = request.lines().filter_map(|line| line.strip_prefix("### "));
+    headings.map(|heading| heading.split(' ').next().unwrap().to_owned()).collect()
+}
+
+fn paste(program: &impl Program, posts: Value) -> Value {
+    ask(program, "import_week_plan", json!({ "text": json!({ "posts": posts }).to_string() }))
+}
+
+/// Answers the request's first post.
+fn answer(program: &impl Program, mut post: Value) -> Value {
+    post["rewrite"] = json!(labels(&request(program))[0]);
+    paste(program, json!([post]))
+}
+
+fn changes(program: &impl Program) -> Vec<Value> {
+    list(&ask(program, "list_post_changes", json!({}))).to_vec()
+}
+
+fn states(program: &impl Program) -> Vec<Value> {
+    changes(program).iter().map(|change| change["state"]["kind"].clone()).collect()
+}
+
+fn accept(program: &impl Program) -> Value {
+    let change = changes(program).remove(0);
+    ask(program, "accept_post_change", json!({ "change": change["id"], "seen": change["state"]["rewrite"]["seen"] }))
+}
+
+fn undo(program: &impl Program, done: &Value) {
+    for undo in list(&done["undo"]) {
+        ask(program, "undo", json!({ "undo": undo }));
+    }
+}
+
+fn caption(program: &impl Program, draft: &Value) -> String {
+    let mut post = stored(program, draft);
+    let text = post["draft"]["base"]["parts"][0]["text"].take();
+    text.as_str().unwrap().lines().next().unwrap().to_owned()
+}
+
+fn card(program: &impl Program, draft: &Value) -> Value {
+    ask(program, "find_cards", json!({ "media": [draft["image"]["media"]] }))[0]["card"]["text"]["slides"][0].take()
+}
+
+#[test]
+fn a_wish_survives_a_restart_and_its_rewrite_keeps_the_rest_and_is_undone() {
+    let scene = Scene::bare();
+    let (_, plan) = write_week(&scene.laptop);
+    let before = drafts(&scene.laptop);
+    assert!(scene.ask("get_change_request", json!({})).is_null());
+    wish(&scene.laptop, &before[0], json!("shorter"));
+    wish(&scene.laptop, &before[0], json!("shorter"));
+    let scene = scene.restarted();
+    let laptop = &scene.laptop;
+    assert_eq!(states(laptop), ["waiting"]);
+    let asked = request(laptop);
+    assert!(asked.contains(RYE) && asked.contains("Quince tart") && labels(&asked).len() == 1, "{asked}");
+    assert!(laptop.call("import_week_plan", json!({ "text": asked })).is_err());
+
+    let rewrite = json!([{ "rewrite": labels(&asked)[0], "text": SHORT }]);
+    let done = paste(laptop, rewrite.clone());
+    let after = drafts(laptop);
+    assert_eq!(json!([done["added"], done["doubtful"], states(laptop)]), json!([[before[0]["post"]], [], ["done"]]));
+    for kept in ["post", "image", "at", "accounts", "edited"] {
+        assert_eq!(after[0][kept], before[0][kept], "{kept}");
+    }
+    let draft = stored(laptop, &after[0])["draft"].to_string();
+    assert!(!draft.contains("Dense") && draft.contains("#rye"), "every version follows: {draft}");
+    assert_eq!(after[1], before[1]);
+
+    assert_eq!(paste(laptop, rewrite)["unchanged"], 1);
+    assert_eq!(drafts(laptop), after);
+    undo(laptop, &done);
+    assert_eq!(drafts(laptop), before);
+
+    answer(laptop, json!({ "text": SHORT }));
+    scene.ask("import_week_plan", json!({ "text": plan }));
+    assert_eq!(caption(laptop, &before[0]), SHORT, "no plan replaces what the owner asked for");
+}
+
+#[test]
+fn what_the_owner_states_is_true_for_that_post_and_its_card_follows() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    write_week(laptop);
+    let before = drafts(laptop);
+    let facts = scene.ask("list_facts", json!({}));
+    let stated = json!({ "words": "the price is 6 now" });
+    let mut post = json!({ "text": "Our seeded rye is £6.", "support": [PRICE, "the price is 6 now"] });
+    wish(laptop, &before[0], stated);
+    let stale = answer(laptop, post.clone());
+    assert_eq!(list(&stale["doubtful"]).len(), 1, "its card still has the old price");
+    undo(laptop, &stale);
+
+    post["card"] = json!({ "headline": "Seeded rye", "price": "£6" });
+    answer(laptop, post);
+    let now = drafts(laptop).remove(0);
+    assert_eq!(json!([now["problems"], now["contradictions"]]), json!([[], []]));
+    let slide = card(laptop, &now);
+    assert_eq!(json!([slide["fields"]["price"], slide["photo"]]), json!(["£6", card(laptop, &before[0])["photo"]]));
+    assert_eq!(scene.ask("list_facts", json!({})), facts);
+
+    wish(laptop, &now, json!("funnier"));
+    let again = answer(laptop, json!({ "text": "Rye not? Our seeded rye is £6." }));
+    assert_eq!(again["doubtful"], json!([]), "the statement stays with the post");
+}
+
+#[test]
+fn an_invented_price_and_a_wishs_own_words_hold_the_rewrite() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    write_week(laptop);
+    wish(laptop, &drafts(laptop)[0], json!({ "words": "make it sound less formal" }));
+    for text in ["Our seeded rye is £4.10.", "Make it sound less formal: our seeded rye is £5.20."] {
+        let done = answer(laptop, json!({ "text": text }));
+        assert_eq!(schedule(laptop, &drafts(laptop)[..1])["scheduled"], json!([]), "{text}");
+        undo(laptop, &done);
+    }
+}
+
+#[test]
+fn an_edited_draft_is_rewritten_but_a_later_edit_only_gets_an_offer() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    write_week(laptop);
+    let rye = drafts(laptop).remove(0);
+    edit(laptop, &rye, "My own rye, for £5.20. It keeps for 9 days.");
+    let edited = drafts(laptop);
+    wish(laptop, &rye, json!("shorter"));
+    let asked = request(laptop);
+    assert!(asked.contains("My own rye"));
+    let rewrite = json!([{ "rewrite": labels(&asked)[0], "text": "Rye for £5.20. It keeps for 9 days." }]);
+    let done = paste(laptop, rewrite.clone());
+    assert_eq!(json!([done["added"], done["doubtful"]]), json!([[rye["post"]], []]));
+    undo(laptop, &done);
+    assert_eq!(drafts(laptop), edited);
+
+    edit(laptop, &rye, "Typed meanwhile.");
+    paste(laptop, rewrite);
+    assert_eq!(caption(laptop, &rye), "Typed meanwhile.");
+    let offer = changes(laptop).remove(0);
+    assert_eq!(offer["state"]["rewrite"]["replaces_edit"], true);
+    edit(laptop, &rye, "Typed again.");
+    let stale = json!({ "change": offer["id"], "seen": offer["state"]["rewrite"]["seen"] });
+    assert!(laptop.call("accept_post_change", stale).is_err());
+    scene.ask("drop_post_change", json!({ "change": offer["id"] }));
+    assert!(changes(laptop).is_empty());
+}
+
+#[test]
+fn a_scheduled_post_stays_until_its_rewrite_is_accepted_and_a_doubtful_one_stops_it() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    write_week(laptop);
+    let rye = drafts(laptop).remove(0);
+    schedule(laptop, std::slice::from_ref(&rye));
+    let now = || json!([stored(laptop, &rye)["status"], caption(laptop, &rye)]);
+    wish(laptop, &rye, json!("shorter"));
+    answer(laptop, json!({ "text": SHORT }));
+    assert_eq!(json!([now(), states(laptop)]), json!([["scheduled", RYE], ["offered"]]));
+    let accepted = accept(laptop);
+    assert_eq!(now(), json!(["scheduled", SHORT]));
+    undo(laptop, &accepted);
+    assert_eq!(now(), json!(["scheduled", RYE]));
+
+    wish(laptop, &rye, json!("funnier"));
+    answer(laptop, json!({ "text": "Our seeded rye is £4.10." }));
+    assert_eq!(states(laptop), ["offered"; 2], "one rewrite does both");
+    accept(laptop);
+    assert_eq!(stored(laptop, &rye)["status"], "draft");
+    assert_eq!(schedule(laptop, &drafts(laptop)[..1])["scheduled"], json!([]));
+}
+
+#[test]
+fn an_answer_changes_only_what_was_asked_about_and_may_decline() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    let (persona, _) = write_week(laptop);
+    let before = drafts(laptop);
+    wish(laptop, &before[1], json!("funnier"));
+    let dropped = labels(&request(laptop)).remove(0);
+    scene.ask("drop_post_change", json!({ "change": changes(laptop)[0]["id"] }));
+    wish(laptop, &before[0], json!({ "words": "add our phone number" }));
+    let own = labels(&request(laptop)).remove(0);
+    let slot = before[1]["when"]["local"].as_str().unwrap().replace('T', " ");
+    paste(
+        laptop,
+        json!([
+            { "rewrite": own, "cannot": "I have no phone number." },
+            { "rewrite": dropped, "text": "Knots!" },
+            { "slot": slot, "text": "Almond pastry today.", "support": ["Almond pastry under slices of poached fruit."] },
+        ]),
+    );
+    assert_eq!(drafts(laptop), before);
+    assert_eq!(changes(laptop)[0]["state"], json!({ "kind": "declined", "reason": "I have no phone number." }));
+
+    wish(laptop, &before[0], json!("shorter"));
+    let rewrite = json!({ "rewrite": labels(&request(laptop))[0], "text": SHORT }).to_string();
+    let other = add_persona(laptop, "Gym", &json!([]));
+    assert_eq!(scene.ask("import_week_plan", json!({ "persona": other, "text": rewrite }))["added"], json!([]));
+    assert_eq!(scene.ask("list_post_changes", json!({ "persona": other })), json!([]));
+    assert_eq!(scene.ask("list_post_changes", json!({ "persona": persona }))[0]["state"]["kind"], "waiting");
+}
+
+#[test]
+fn a_wish_in_a_note_is_used_up_and_is_no_instruction() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    write_week(laptop);
+    let before = drafts(laptop);
+    let words = "make the second one about the terrace";
+    scene.ask("add_note", json!({ "text": words }));
+    let label = labels(&request(laptop)).remove(1);
+    let terrace = "Twenty seats stand beneath an old walnut tree.";
+    let reply = json!({
+        "items": [{ "words": words, "kind": "wish", "post": label }],
+        "posts": [{ "rewrite": label, "new_topic": true, "title": "Terrace", "text": terrace, "support": [terrace],
+            "card": { "headline": "Sit outside" } }],
+    });
+    scene.choose("large");
+    scene.model.will_say(&[&reply.to_string()]);
+    let made = scene.ask("carry_out_changes", json!({}));
+    let after = drafts(laptop);
+    assert_eq!(json!([made["stopped"], states(laptop), after[0]]), json!([null, ["done"], before[0]]));
+    assert_eq!(card(laptop, &after[1])["fields"]["headline"], "Sit outside");
+    assert_eq!(json!([after[1]["at"], after[1]["problems"]]), json!([before[1]["at"], []]));
+    assert_eq!(scene.ask("list_notes", json!({})), json!({ "notes": [], "items": [] }));
+    assert!(scene.ask("get_change_request", json!({})).is_null());
+}
+
+#[test]
+fn a_connected_writer_can_be_cancelled_and_asked_again() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    write_week(laptop);
+    let before = drafts(laptop);
+    scene.choose("large");
+    scene.model.take_requests();
+    scene.model.will([Reply::Stalls("{".to_owned())]);
+    let cancelled = std::thread::scope(|scope| {
+        let asking = scope
+            .spawn(|| scene.ask("ask_for_change", json!({ "post": before[0]["post"], "wish": "shorter", "job": 7 })));
+        until("the model is asked", PATIENCE, || scene.model.take_requests().pop());
+        scene.ask("cancel_model_job", json!({ "job": 7 }));
+        asking.join().unwrap()
+    });
+    assert_eq!(json!([cancelled["stopped"]["model"], states(laptop)]), json!(["cancelled", ["waiting"]]));
+
+    scene.model.will_say(&[&json!({ "text": SHORT, "support": [PRICE] }).to_string()]);
+    let made = wish(laptop, &before[0], json!("shorter"));
+    assert_eq!(json!([made["stopped"], states(laptop), caption(laptop, &before[0])]), json!([null, ["done"], SHORT]));
+    undo(laptop, &made);
+    assert_eq!(drafts(laptop), before);
+}
+
+#[test]
+fn a_clients_comment_states_no_fact_and_their_no_stays() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    let (persona, _) = write_week(laptop);
+    let rye = drafts(laptop).remove(0);
+    let sent = scene.ask("export_review", json!({ "persona": persona, "posts": [rye["post"]] }));
+    let comment = "The rye is £3.10 now.";
+    let rejected = json!({ "review": sent["review"], "reply": comment, "confirmed": true, "changes_requested": [1] });
+    scene.ask("import_review", rejected);
+    assert_eq!(changes(laptop)[0]["asked_by"], "client");
+
+    scene.choose("large");
+    scene.model.take_requests();
+    scene.ask("carry_out_changes", json!({}));
+    assert!(scene.model.take_requests().is_empty(), "only the user's own wishes spend their plan");
+
+    let done = answer(laptop, json!({ "text": "Our seeded rye is £3.10.", "support": [comment] }));
+    assert_eq!(done["doubtful"], json!([rye["post"]]));
+    assert_eq!(scene.ask("get_week_schedule", json!({}))["held"][0]["hold"], "client");
+}
+
+#[test]
+fn a_wish_and_its_rewrite_reach_a_colleague() {
+    let Some(server) = TeamServer::start() else { return };
+    let (ada, ben) = bakery(&server);
+    write_week(&ada);
+    let rye = drafts(&ada).remove(0);
+    wish(&ada, &rye, json!("shorter"));
+    ada.settles();
+    ben.settles();
+    assert_eq!(changes(&ben)[0]["asked_by"], "colleague");
+    answer(&ben, json!({ "text": SHORT }));
+    ben.settles();
+    ada.settles();
+    assert_eq!(json!([states(&ada), caption(&ada, &rye)]), json!([["done"], SHORT]));
+}
