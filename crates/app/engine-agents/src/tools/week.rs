@@ -1,6 +1,7 @@
 //! The tools with which an agent plans a week. Only `sendoff mcp` has them, because a team server draws no cards.
 
 use agent_tools::{MARK, find_accounts, parse};
+use contract::post_changes::GetChangeRequest;
 use contract::week_brief::{GetWeekBrief, ImportWeekPlan};
 use contract::{ApiError, Code, Command};
 use domain::id::{AccountId, PersonaId};
@@ -17,6 +18,7 @@ use super::Tools;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WeekTool {
     GetWeekBrief,
+    GetChangeRequest,
     ImportWeekPlan,
 }
 
@@ -29,7 +31,7 @@ pub struct WeekReply {
 }
 
 impl WeekTool {
-    pub const ALL: &[Self] = &[Self::GetWeekBrief, Self::ImportWeekPlan];
+    pub const ALL: &[Self] = &[Self::GetWeekBrief, Self::GetChangeRequest, Self::ImportWeekPlan];
 
     /// What an MCP client tells its model, after [`agent_tools::INSTRUCTIONS`].
     pub const INSTRUCTIONS: &str = "To plan a week of posts, call get_week_brief, write the plan that it asks for, and pass it to \
@@ -56,6 +58,12 @@ impl WeekTool {
                     parameters: object(&[], json!({ "persona": persona, "accounts": accounts, "from": from })),
                 }
             }
+            Self::GetChangeRequest => ToolDefinition {
+                name: GetChangeRequest::NAME,
+                description: "Returns the changes that the user or their client asked for in planned posts, with a picture of \
+                    the numbered photos. Pass your answer to import_week_plan. Saves nothing.",
+                parameters: object(&[], json!({ "persona": persona })),
+            },
             Self::ImportWeekPlan => {
                 let plan = json!({
                     "anyOf": [{ "type": "string" }, { "type": "object" }],
@@ -84,6 +92,12 @@ struct BriefArguments {
 
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
+struct ChangeArguments {
+    persona: Option<String>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
 struct PlanArguments {
     persona: Option<String>,
     #[serde(default)]
@@ -101,6 +115,7 @@ pub async fn use_week_tool(host: &Host, tool: WeekTool, arguments: Value) -> Res
     let call = host.open_call(0);
     match tool {
         WeekTool::GetWeekBrief => brief(&call, parse(arguments)?).await,
+        WeekTool::GetChangeRequest => changes(&call, parse(arguments)?).await,
         WeekTool::ImportWeekPlan => import(&call, parse(arguments)?).await,
     }
 }
@@ -110,8 +125,20 @@ async fn brief(call: &Call, arguments: BriefArguments) -> Result<WeekReply, ApiE
     (command.persona, command.accounts) = resolve(call, arguments.persona, &arguments.accounts).await?;
     (command.from, command.contact_sheet) = (arguments.from, true);
     let brief = call.run(command).await?;
-    let jpeg = brief.contact_sheet.as_deref().and_then(|url| url.strip_prefix("data:image/jpeg;base64,"));
-    Ok(WeekReply { jpeg: jpeg.map(str::to_owned), content: brief.text.into() })
+    Ok(with_sheet(brief.text, brief.contact_sheet.as_deref()))
+}
+
+async fn changes(call: &Call, arguments: ChangeArguments) -> Result<WeekReply, ApiError> {
+    let (persona, _) = resolve(call, arguments.persona, &[]).await?;
+    Ok(match call.run(GetChangeRequest { persona, contact_sheet: true }).await? {
+        Some(request) => with_sheet(request.text, request.contact_sheet.as_deref()),
+        None => with_sheet("No change is waiting.".to_owned(), None),
+    })
+}
+
+fn with_sheet(text: String, sheet: Option<&str>) -> WeekReply {
+    let jpeg = sheet.and_then(|url| url.strip_prefix("data:image/jpeg;base64,"));
+    WeekReply { jpeg: jpeg.map(str::to_owned), content: text.into() }
 }
 
 async fn import(call: &Call, arguments: PlanArguments) -> Result<WeekReply, ApiError> {

@@ -1,12 +1,13 @@
 //! A planned week that waits for its review. Emoji were edited out of three drafts, which the plan has learned from.
 //! The post about the farm has a photo and a sentence for each scene, so it is ready to become a Reel.
-//! The last draft is a reworded passage, which waits until it is kept or edited.
+//! The last draft is a reworded passage, which waits until it is kept or edited. A wish for it waits too.
 
 use domain::assist::Source;
 use domain::document::Write;
 use domain::document::planned_draft::TopicKind::{Article, Audience, Campaign, Fact, TopPost, Trend};
 use domain::document::planned_draft::{PictureKind, PlannedDraft, Proposal, Topic, TopicKind};
-use domain::id::PostId;
+use domain::document::post_wish::{Asker, PostWish, Wish};
+use domain::id::{DocumentId, PostId};
 use domain::job::plus;
 use domain::mutation::When;
 use domain::schedule::Fold;
@@ -118,6 +119,17 @@ impl Builder {
         self.history.step(made, Mutation::WriteDocument(Write::edit(PlannedDraft::id(id), &body, None)))?;
         if planned.edited {
             self.history.edit(plus(made, HOUR_S), id, draft)?;
+        }
+        if is_passage {
+            let wish = PostWish {
+                persona: Some(persona),
+                post: Some(id),
+                wish: Some(Wish::Funnier),
+                asker: Some(Asker::Member { person: self.id(Person::Me) }),
+                ..PostWish::default()
+            };
+            let write = Write::add(DocumentId::of("post_wish", id.uuid()), &wish);
+            self.history.step(plus(made, HOUR_S), Mutation::WriteDocument(write))?;
         }
         Ok(())
     }
