@@ -304,7 +304,7 @@ fn without_a_private_free_model_the_user_decides() {
     let ada = computer(&writers);
     assert_eq!(sign_in(&ada, openrouter()), Err("no_private_model".to_owned()));
     assert_eq!(shortened(&ada), Err(json!("no_private_model")));
-    assert!(writers.openrouter.take_requests().iter().all(|request| request.method == "GET"));
+    assert!(writers.openrouter.take_requests().is_empty());
 
     ask(&ada, "change_writer", json!({ "allow_retention": true }));
     assert_eq!(asked_of_openrouter(&writers, &ada), (json!(TRAINS), Value::Null));

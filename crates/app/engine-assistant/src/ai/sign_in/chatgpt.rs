@@ -311,7 +311,6 @@ async fn list(endpoint: Endpoint) -> Result<Vec<String>, llm::Error> {
 /// In OpenAI's order.
 #[boxed::boxed]
 pub(in crate::ai) async fn models(engine: &Engine, plan: &Plan) -> Result<Vec<String>, ApiError> {
-    config::require_vault(engine)?;
     send(engine, plan, &endpoint(engine)?, list).await?.map_err(failure)
 }
 
