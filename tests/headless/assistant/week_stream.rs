@@ -112,7 +112,11 @@ fn drafts_that_are_edited_or_discarded_meanwhile_stay_so_even_if_they_failed_a_c
         edit(&scene.laptop, &week[0], "My own words.");
         scene.ask("discard_planned_drafts", json!({ "posts": [week[1]["post"]] }));
     });
-    assert_eq!(texts(&scene), [json!("My own words."), posts[2]["text"].clone()]);
+    let week = drafts(&scene.laptop);
+    assert_eq!(
+        json!([week.len(), week[0]["text"], week[1]["topic"]["source"]["title"]]),
+        json!([2, "My own words.", "Where to sit"])
+    );
     assert_eq!(scene.model.take_requests().len(), 2, "nothing is left to follow up");
 }
 
