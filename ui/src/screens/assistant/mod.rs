@@ -19,6 +19,6 @@ pub use self::job::{ModelRequest, Streaming};
 pub use self::local::Installing;
 pub use self::paste::ChatPaste;
 pub use self::settings::AiSettings;
-pub use self::suggestion::{Assisted, destination, failure, is_usable, verdict};
+pub use self::suggestion::{Assisted, failure, is_usable, verdict};
 pub use self::weekly::WeeklyOffer;
 pub use self::writer::{Purpose, Who, Writer, WriterControl, WriterFailure, WriterNeeded, use_writer};

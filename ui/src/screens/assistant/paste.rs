@@ -26,7 +26,7 @@ const FIELD: &str = "chat-answer";
 const PASTE: Chord = Chord { main: true, alt: false, shift: false, key: "v" };
 
 /// A command that a chat can answer in place of a model.
-pub trait Pasteable: contract::Command<Reply: 'static> + PartialEq + 'static {
+pub trait Pasteable: contract::Command<Reply: PartialEq + 'static> + PartialEq + 'static {
     fn for_chat(&self) -> ChatCommand;
     fn with_answer(&self, answer: String) -> Self;
 }
