@@ -44,7 +44,8 @@ impl Label {
         let mut parts = text.strip_prefix('p')?.split('-').map(str::to_owned);
         let label = Self { post: parts.next()?, version: parts.next()?, wishes: parts.collect() };
         let is_id = |part: &String| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_hexdigit());
-        [&label.post, &label.version].into_iter().chain(&label.wishes).all(is_id).then_some(label)
+        let has_ids = [&label.post, &label.version].into_iter().chain(&label.wishes).all(is_id);
+        has_ids.then_some(label)
     }
 
     pub fn is_of(&self, post: PostId) -> bool {
