@@ -1,12 +1,15 @@
 //! "Who writes?", and a single request by copy and paste, with the system's clipboard and keys.
 
 use serde_json::{Value, json};
+use testkit::browser::go_back;
+use testkit::model::open_router::Offer;
 use testkit::model::{Reply, ScriptedModel};
-use testkit::until_is;
 use testkit::window::{Input, Window, key};
+use testkit::writers::{ACCOUNT, Writers, approve};
+use testkit::{block_on, until_is};
 
 use crate::assistant::{open_bakery, open_other_way};
-use crate::desk::{Desk, PATIENCE, by_id, inspect};
+use crate::desk::{Desk, PATIENCE, by_id, inspect, make_vault};
 use crate::week_chat::copied;
 use crate::week_plan::{focus_matches, shows};
 
@@ -96,4 +99,60 @@ fn only_local_models_are_offered_where_nothing_else_is_allowed() {
     by_id(&window, "use-running-model");
     shows(&window, "#writer-chatgpt, #writer-openrouter, #writer-paste, #writer-key", 0);
     inspect(&window, "who-writes-local-only");
+}
+
+fn finish_in_browser(desk: &Desk) {
+    block_on(go_back(&approve(&json!({ "url": desk.opened() })), "false".as_ref())).unwrap();
+}
+
+#[test]
+#[ignore = "full suite"]
+fn a_sign_in_is_cancelled_refused_finished_and_ended() {
+    let (Some(writers), Some(mut desk)) = (Writers::offering(Offer::NonePrivate), Desk::new()) else { return };
+    let (variable, ports) = writers.environment();
+    desk.set(variable, &ports);
+    desk.patient_browser();
+    let model = ScriptedModel::start();
+    let (window, _) = open_bakery(&desk, &model);
+    make_vault(&window);
+    ask_to_shorten(&window);
+    by_id(&window, "writer-openrouter").click();
+    desk.opened();
+    window.see("Finish in your browser");
+    inspect(&window, "who-writes-waiting");
+    by_id(&window, "writer-cancel").click();
+    focus_matches(&window, "#writer-openrouter");
+
+    writers.script(&json!({ "grants_plan": false }));
+    by_id(&window, "writer-chatgpt").click();
+    finish_in_browser(&desk);
+    window.see("didn’t allow Sendoff to use your plan");
+    window.button("Copy and paste instead");
+    inspect(&window, "who-writes-refused");
+
+    // the request that opened the dialog goes on by itself
+    writers.script(&json!({ "grants_plan": true }));
+    writers.chatgpt.will_say(&[SHORTER]);
+    by_id(&window, "writer-chatgpt").click();
+    finish_in_browser(&desk);
+    window.see("You’re using your ChatGPT plan");
+    window.see("Checked: length, links");
+
+    window.show("#/settings/ai", "#chatgpt-usage");
+    window.see(ACCOUNT);
+    by_id(&window, "writer-background").click();
+    let has_consent = || window.call("get_assistant", &json!({}))["writer"]["background"].clone();
+    until_is("the consent", &json!(true), PATIENCE, has_consent);
+    inspect(&window, "who-writes-settings");
+    by_id(&window, "sign-out-writer").click();
+    window.see("No AI is chosen");
+
+    // only the user lets a provider keep the text
+    by_id(&window, "change-model").click();
+    by_id(&window, "writer-openrouter").click();
+    finish_in_browser(&desk);
+    window.see("may keep your text or train on it");
+    by_id(&window, "writer-allow-retention").click();
+    window.see("OpenRouter writes");
+    shows(&window, "dialog[open]", 0);
 }
