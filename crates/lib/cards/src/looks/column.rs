@@ -302,7 +302,7 @@ impl Column<'_> {
 
     /// A poll's choices side by side, in as few even rows as hold them. `None` for other items, and if one needs two lines.
     fn choices(&mut self, pen: Pen) -> Option<Block> {
-        let items = Some(self.words.field("items")).filter(|_| self.words.is_photo_poll)?;
+        let items = self.words.is_photo_poll.then_some(self.words.field("items"))?;
         let pen = Pen { color: self.manner.tone.on_patch, ..pen };
         let side = pen.size * 0.7;
         let gap = pen.size * 0.36;

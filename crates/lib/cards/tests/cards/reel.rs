@@ -24,7 +24,7 @@ fn fields(headline: &str) -> Fields {
 }
 
 fn scene(role: Role, headline: &str, footage: Footage) -> Scene {
-    Scene { role, fields: fields(headline), stress: "with care".to_owned(), footage, ..Scene::default() }
+    Scene { role, fields: fields(headline), stress: "with care".to_owned(), footage }
 }
 
 fn picture(width: u32, height: u32, color: impl Fn(u32, u32) -> Rgb) -> Picture {
