@@ -6,6 +6,7 @@ use std::error::Error;
 use std::fs;
 use std::time::Instant;
 
+use cards::looks::reel::{self, Footage, Reel, Scene};
 use cards::looks::{Card, Design, Layout, Look, Photo};
 use cards::{Brand, Fields, Font, Picture, Size, Slide};
 use serde::Deserialize;
@@ -29,6 +30,8 @@ struct Case {
     variation: u16,
     /// Asks for the photo to lie behind the words.
     backdrop: bool,
+    /// Also draws it as a scene of a Reel.
+    reel: bool,
     /// 4:5 if empty.
     sizes: Vec<Size>,
 }
@@ -50,6 +53,13 @@ fn main() -> Result<(), Box<dyn Error>> {
         let template = cards::template(&case.template).ok_or("there is no such template")?;
         let is_wanted = |look: &Look| case.look.is_empty() || format!("{look:?}").eq_ignore_ascii_case(&case.look);
         for look in Look::ALL.into_iter().filter(is_wanted) {
+            if case.reel {
+                let footage = photo.as_ref().map_or(Footage::None, |photo| Footage::Photo(photo.picture.clone()));
+                let scene = Scene { fields: case.fields.clone(), footage, ..Scene::default() };
+                let reel = Reel { look, brand: brand.clone(), headline_font: None, variation: design.variation };
+                let still = reel.still(1, &scene, reel::SIZE.width)?;
+                fs::write(format!("{folder}/{index:03}-{look:?}-reel.jpg"), still.jpeg()?)?;
+            }
             for &size in if case.sizes.is_empty() { &[Size::PORTRAIT][..] } else { &case.sizes } {
                 let card = Card {
                     look,
