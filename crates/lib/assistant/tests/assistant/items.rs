@@ -32,7 +32,7 @@ fn item(words: &str, mut answered: Value) -> Item {
     answered["words"] = json!(words);
     match read(words, &json!([answered])).unwrap().items.remove(0).1 {
         ReadItem::ForCustomers(item) => item,
-        ReadItem::Instruction(..) => panic!("{words}"),
+        ReadItem::Instruction(..) | ReadItem::Wish(_) => panic!("{words}"),
     }
 }
 

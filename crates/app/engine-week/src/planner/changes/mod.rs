@@ -132,7 +132,7 @@ impl Planner {
         let Ok(answer) = request.ask(&self.call, entry.persona).await else { return Ok(None) };
         let answered = answer.plan.rewrites.iter().find(|one| one.label.is_of(entry.post.id));
         let Some(answered) = answered else { return Ok(None) };
-        self.rewrite(entry, &case, answered, &answer.writer).await
+        self.design_rewrite(entry, &case, answered, &answer.writer).await
     }
 }
 

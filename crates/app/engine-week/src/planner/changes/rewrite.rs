@@ -35,7 +35,7 @@ pub(super) fn hash_of_version(version: &str) -> ContentHash {
 impl Planner {
     /// It stores no post. `None` if the writer declined. The planner is for the post's accounts and time.
     #[boxed::boxed]
-    pub(super) async fn rewrite(
+    pub(super) async fn design_rewrite(
         &self,
         entry: &Entry,
         case: &Case,

@@ -83,7 +83,7 @@ async fn take_one(
     } else {
         let planner = Planner::new(call, Some(asked.persona), &asked.accounts(), asked.time.at).await?;
         let case = case(engine, asked, wishes).await?;
-        let rewrite = planner.rewrite(asked, &case, answered, writer).await?.ok_or(Reject::NotFound)?;
+        let rewrite = planner.design_rewrite(asked, &case, answered, writer).await?.ok_or(Reject::NotFound)?;
         // drawing has taken a while
         let Some(entry) = stored::find(engine, post).await?.and_then(wishes::changeable) else { return Ok(()) };
         if entry.is_open() && entry.post.draft == asked.post.draft && !replaces_edit(&entry, &rewrite) {
