@@ -117,7 +117,7 @@ fn an_x_export_is_previewed_imported_once_and_reported() {
     let request = studio.ask("get_chat_request", json!({ "command": { "export_report": export } }));
     export["answer"] = chat_reply(&request, &["Our posts had 98,765 views."]).into();
     assert_eq!(studio.app.call("export_report", export.clone()).unwrap_err().answer["model"], "failed_checks");
-    let summary = "The posts brought views and engagements in March.";
+    let summary = "The posts brought views and engagements.";
     export["answer"] = chat_reply(&request, &[summary]).into();
     let printed = pdf_text(studio.ask("export_report", export)["path"].as_str().unwrap());
     assert!(printed.contains(summary) && !printed.contains("my take"), "{printed}");
