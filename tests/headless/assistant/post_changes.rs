@@ -114,7 +114,7 @@ fn a_wish_survives_a_restart_and_its_rewrite_keeps_the_rest_and_is_undone() {
     assert_eq!(drafts(laptop), before);
 
     answer(laptop, json!({ "text": SHORT }));
-    scene.ask("import_week_plan", json!({ "text": plan }));
+    assert_eq!(scene.ask("import_week_plan", json!({ "text": plan }))["added"], json!([]));
     assert_eq!(caption(laptop, &before[0]), SHORT, "no plan replaces what the owner asked for");
 }
 
@@ -257,7 +257,7 @@ fn a_wish_in_a_note_is_used_up_and_is_no_instruction() {
         "posts": [{ "rewrite": label, "new_topic": true, "title": "Terrace", "text": terrace, "support": [terrace],
             "card": { "headline": "Sit outside" } }],
     });
-    scene.choose("large");
+    scene.choose("tiny");
     scene.model.will_say(&[&reply.to_string()]);
     let made = scene.ask("carry_out_changes", json!({}));
     let after = drafts(laptop);
@@ -274,7 +274,7 @@ fn a_connected_writer_can_be_cancelled_and_asked_again() {
     let laptop = &scene.laptop;
     write_week(laptop);
     let before = drafts(laptop);
-    scene.choose("large");
+    scene.choose("tiny");
     scene.model.take_requests();
     scene.model.will([Reply::Stalls("{".to_owned())]);
     let cancelled = std::thread::scope(|scope| {
@@ -305,7 +305,7 @@ fn a_clients_comment_states_no_fact_and_their_no_stays() {
     scene.ask("import_review", rejected);
     assert_eq!(changes(laptop)[0]["asked_by"], "client");
 
-    scene.choose("large");
+    scene.choose("tiny");
     scene.model.take_requests();
     scene.ask("carry_out_changes", json!({}));
     assert!(scene.model.take_requests().is_empty(), "only the user's own wishes spend their plan");

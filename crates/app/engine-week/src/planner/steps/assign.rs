@@ -51,7 +51,10 @@ pub(in crate::planner) async fn assign(
     places.retain(|place| !is_about_changes || place.entry.is_none());
     let usual = places.clone();
     let openings: Vec<Opening<'_>> = usual.iter().map(|place| opening(planner, place)).collect();
-    let written: Vec<&str> = planner.history.iter().filter_map(written_text).collect();
+    let mut written: Vec<&str> = planner.history.iter().filter_map(written_text).collect();
+    // pasting the week again mustn't bring back what a wish has replaced
+    let wished = planner.history.iter().filter(|entry| entry.is_wished());
+    written.extend(wished.flat_map(|entry| &entry.planned.proposals).map(|earlier| earlier.text.as_str()));
 
     let (rewrites, mut offered): (Vec<Post>, Vec<Post>) =
         answer.plan.posts.iter().cloned().partition(|post| rewrites_own_words(post, &openings));

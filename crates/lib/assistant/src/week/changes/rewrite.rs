@@ -132,6 +132,10 @@ impl Case {
         if !has_words || (post.photo.is_none() && !drops_photo) {
             post.photo = self.shown.photo.and_then(|media| week.number_of(media));
         }
+        if !has_words && self.shown.slides.is_empty() {
+            post.card.clear();
+            post.slides.clear();
+        }
         let keeps_pictures = keep_the_rest(week, &self.shown, &mut post);
         if post.title.is_empty() {
             post.title.clone_from(&self.planned.title);
