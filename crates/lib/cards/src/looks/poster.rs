@@ -109,7 +109,7 @@ impl Style for Poster {
     }
 
     fn seam(&self) -> f32 {
-        44.0
+        22.0
     }
 
     fn chip(&self, area: Area) -> Shape {
@@ -164,17 +164,17 @@ impl Style for Poster {
             Layout::Split => {
                 sheet.photo(plan, 0.0);
                 let (x, y) = plan.seam();
-                let inwards = if matches!(plan.side, Side::Bottom | Side::Right) { 12.0 } else { -12.0 };
+                let inwards = if matches!(plan.side, Side::Bottom | Side::Right) { 27.0 } else { -27.0 };
                 if plan.side.is_beside() {
                     tape(sheet, (x + inwards, y), -90.0, sheet.area.height);
                 } else {
-                    tape(sheet, (x, y + inwards), SLANT * 0.8, sheet.area.width);
+                    tape(sheet, (x, y + inwards), SLANT * 0.4, sheet.area.width);
                 }
                 let words = if plan.side.is_beside() { moved(words.inset(8.0), inwards, 0.0) } else { words };
                 sheet.write(words, sheet.manner(tone));
                 if !plan.side.is_beside() {
                     sheet.swipe(
-                        (sheet.area.width - 76.0, y + inwards - 19.0),
+                        (sheet.area.width - 76.0, y + inwards - 10.0),
                         sheet.palette.against(tone.inverted()).inverted(),
                     );
                 }

@@ -101,7 +101,7 @@ impl Style for Soft {
     }
 
     fn seam(&self) -> f32 {
-        44.0
+        22.0
     }
 
     fn chip(&self, area: Area) -> Shape {
@@ -177,8 +177,8 @@ impl Style for Soft {
             }
             Layout::Split => {
                 sheet.photo(plan, 0.0);
-                sheet.fill(wave(plan, -26.0, 18.0, 0.4), honey);
-                sheet.fill(wave(plan, -14.0, 12.0, 1.3), tone.ground);
+                sheet.fill(wave(plan, -13.0, 9.0, 0.4), honey);
+                sheet.fill(wave(plan, -3.0, 7.0, 1.3), tone.ground);
             }
             Layout::Backdrop => {
                 let paper = sheet.palette.paper;
