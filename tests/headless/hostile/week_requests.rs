@@ -1,4 +1,4 @@
-//! A valid request for each command that reads a website or plans a week.
+//! A valid request for each command that reads a website, chooses a writer or plans a week.
 
 use serde_json::{Value, json};
 
@@ -124,5 +124,13 @@ pub(super) fn all() -> Vec<(&'static str, Value)> {
         ("get_suggested_name", json!({ "persona": NOBODY })),
         ("get_replaced_name", json!({ "persona": NOBODY })),
         ("answer_suggested_name", json!({ "persona": NOBODY, "accept": false })),
+        ("save_claude_bundle", json!({})),
+        ("get_chat_request", json!({ "command": { "suggest_text": { "task": "shorten", "text": "T" } } })),
+        ("start_writer_sign_in", json!({ "service": "chatgpt", "other_account": false })),
+        ("writer_sign_in_progress", json!({ "flow": 7 })),
+        ("cancel_writer_sign_in", json!({ "flow": 7 })),
+        ("change_writer", json!({ "background": true, "allow_retention": false, "model": "M" })),
+        ("sign_out_writer", json!({})),
+        ("choose_pasting", json!({})),
     ]
 }
