@@ -64,7 +64,7 @@ impl Picture {
     }
 
     /// With its subject's left, top, right and bottom from 0 to 1, if they are known. Automatic crops keep that box whole and
-    /// uncovered. Blocks.
+    /// uncovered, except that one which fills the photo may lose its sides and its base. Blocks.
     #[must_use]
     pub fn marked(self, mark: Option<[f32; 4]>) -> Self {
         let marked = mark.map(|mark| Arc::new(self.found().0.marked(mark.into())));

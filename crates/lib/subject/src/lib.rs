@@ -27,6 +27,10 @@ const CAPTION_LETTERING: f32 = 0.02;
 const THING_AREA_MAX: f32 = 0.7;
 /// A mark is read from a small copy, so it gets this margin.
 const MARK_MARGIN: f32 = 0.03;
+/// A subject that takes more of the photo's width or height fills it that way, and can spare its edges.
+const FILLING: f32 = 0.6;
+/// Where no face was found, a patch with less of the photo's area is more likely a leaf or a fruit than a head.
+const DOUBTFUL_AREA: f32 = 0.015;
 /// How far a window may fall short of what must be kept, for rounding's sake.
 const ROUNDING: f32 = 0.002;
 
@@ -38,6 +42,8 @@ pub struct Subject {
     keep: Region,
     core: Region,
     heads_and_lettering: Vec<Region>,
+    has_words: bool,
+    is_graphic: bool,
     interest: Interest,
     has_people: bool,
     is_cut_out: bool,
@@ -65,6 +71,8 @@ impl Subject {
                 keep: Region::WHOLE,
                 core: Region::WHOLE,
                 heads_and_lettering: Vec::new(),
+                has_words: false,
+                is_graphic: false,
                 interest: Interest::even(),
                 has_people: false,
                 is_cut_out: false,
@@ -96,7 +104,18 @@ impl Subject {
         let core =
             if is_cut_out || has_words || !has_people { keep } else { keep::without_foot(keep, &interest, &faces) };
         let heads_and_lettering = keep::heads(&faces).chain(words.into_iter().filter(|_| has_words)).collect();
-        Self { ratio, keep, core, heads_and_lettering, interest, has_people, is_cut_out, certainty }
+        Self {
+            ratio,
+            keep,
+            core,
+            heads_and_lettering,
+            has_words,
+            is_graphic,
+            interest,
+            has_people,
+            is_cut_out,
+            certainty,
+        }
     }
 
     /// With the mark in place of what was found. A cut-out stays whole too.
@@ -104,7 +123,21 @@ impl Subject {
     pub fn marked(&self, mark: Region) -> Self {
         let mark = mark.grown(MARK_MARGIN);
         let keep = if self.is_cut_out { mark.joined(self.keep) } else { mark };
-        Self { keep, core: keep, heads_and_lettering: vec![keep], certainty: Certainty::Marked, ..self.clone() }
+        let is_marked = |detail: &Region| keep.holds(detail.middle_x(), detail.middle_y());
+        let is_credible = |detail: &Region| self.has_people || self.has_words || detail.area() >= DOUBTFUL_AREA;
+        let details = self.heads_and_lettering.iter().copied().filter(is_marked).filter(is_credible);
+        Self { keep, core: keep, heads_and_lettering: details.collect(), certainty: Certainty::Marked, ..self.clone() }
+    }
+
+    /// What is left of `keep` if it may shrink to these shares of its width and height, where it fills the photo. It loses its
+    /// sides and its base, but no head and no lettering. Its top stays, as a head that wasn't found would be there.
+    pub fn heart(&self, keep: Region, across: f32, down: f32) -> Region {
+        let loss =
+            |length: f32, share: f32| if length > FILLING && !self.is_graphic { length * (1.0 - share) } else { 0.0 };
+        let side = loss(keep.width(), across) / 2.0;
+        let bottom = keep.bottom - loss(keep.height(), down);
+        let heart = Region { left: keep.left + side, right: keep.right - side, bottom, ..keep };
+        self.heads_and_lettering.iter().copied().fold(heart, Region::joined).within(keep)
     }
 
     pub fn certainty(&self) -> Certainty {

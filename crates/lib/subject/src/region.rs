@@ -28,15 +28,19 @@ impl Region {
         self.width().max(0.0) * self.height().max(0.0)
     }
 
-    /// The share of it that lies in the other.
-    pub(crate) fn share_in(self, other: Self) -> f32 {
-        let both = Self {
+    /// The part of it that lies in the other.
+    pub(crate) fn within(self, other: Self) -> Self {
+        Self {
             left: self.left.max(other.left),
             top: self.top.max(other.top),
             right: self.right.min(other.right),
             bottom: self.bottom.min(other.bottom),
-        };
-        both.area() / self.area().max(f32::EPSILON)
+        }
+    }
+
+    /// The share of it that lies in the other.
+    pub(crate) fn share_in(self, other: Self) -> f32 {
+        self.within(other).area() / self.area().max(f32::EPSILON)
     }
 
     pub(crate) fn middle_x(self) -> f32 {
@@ -65,11 +69,6 @@ impl Region {
     }
 
     pub(crate) fn clamped(self) -> Self {
-        Self {
-            left: self.left.max(0.0),
-            top: self.top.max(0.0),
-            right: self.right.min(1.0),
-            bottom: self.bottom.min(1.0),
-        }
+        self.within(Self::WHOLE)
     }
 }

@@ -112,7 +112,7 @@ pub(super) fn photo_rule(form: Form) -> String {
 and take an undescribed photo only for a general post about the business.
 {advice}- A headline on a photo reads as its caption, so it must be true of that photo. Give a `person` card their portrait or no photo.
 - Beside each `photo` that you can see, also in slides, add `\"subject\": \"left, top, right, bottom\"`: the smallest box that no crop \
-may cut (the thing, all heads, any label), in per cent of the photo without its tile's grey.
+may cut (all heads, any label, a large thing's best part), in per cent of the photo without its tile's grey.
 - Choose a photo for a named person or a particular product only if its description or the text beside it shows that it is that one. \
 A quotation's photo shows what it praises, never a person."
     )

@@ -78,7 +78,7 @@ impl Style for Classic {
     fn padding(&self, layout: Layout) -> Padding {
         match layout {
             Layout::Full => Padding { sides: MARGIN + 20.0, near: 48.0, far: 96.0 },
-            Layout::Split => Padding { sides: MARGIN - 20.0, near: 68.0, far: 152.0 },
+            Layout::Split => Padding { sides: MARGIN - 20.0, near: 52.0, far: 124.0 },
             Layout::Inset => Padding { sides: MARGIN - 10.0, near: 52.0, far: 172.0 },
             Layout::Backdrop => Padding { sides: MARGIN, near: 120.0, far: 240.0 },
         }
@@ -129,7 +129,7 @@ impl Style for Classic {
         let [metal, ..] = tone.art;
         let (words, strip) = plan.divided(self.padding(plan.layout));
         // the frame takes the outer part of the strip
-        let outer = if plan.layout == Layout::Inset { 76.0 } else { 56.0 };
+        let outer = if plan.layout == Layout::Inset { 76.0 } else { 36.0 };
         let slot_top = if plan.side == Side::Top { strip.y + outer } else { strip.bottom() - outer - 76.0 };
         match plan.layout {
             Layout::Full => {
@@ -147,7 +147,7 @@ impl Style for Classic {
                     false => around(plan.seam(), plan.frame.width, 6.0),
                 };
                 sheet.fill(rectangle(seam), metal);
-                sheet.stroke(notched(plan.panel.inset(34.0), 26.0), metal, 2.5);
+                sheet.stroke(notched(plan.panel.inset(20.0), 22.0), metal, 2.5);
             }
             Layout::Backdrop => {
                 border(sheet, plan.panel.inset(48.0), tone);

@@ -81,7 +81,7 @@ impl Style for Clean {
     fn padding(&self, layout: Layout) -> Padding {
         match layout {
             Layout::Full => Padding { sides: MARGIN + 44.0, near: 36.0, far: 76.0 },
-            Layout::Split => Padding { sides: MARGIN + 24.0, near: 52.0, far: 156.0 },
+            Layout::Split => Padding { sides: MARGIN + 24.0, near: 44.0, far: 128.0 },
             Layout::Inset => Padding { sides: MARGIN + 24.0, near: 64.0, far: 156.0 },
             Layout::Backdrop => Padding { sides: MARGIN + 24.0, near: 100.0, far: 190.0 },
         }

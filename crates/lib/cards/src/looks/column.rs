@@ -14,6 +14,8 @@ use super::words::{Emblem, Words};
 const TEXT_SIZES: [f32; 9] = [66.0, 60.0, 54.0, 49.0, 44.0, 40.0, 36.0, 33.0, 30.0];
 /// What a photo makes room for.
 pub const TEXT_BY_PHOTO: f32 = 40.0;
+/// What it makes room for if the words are many.
+pub const TEXT_CROWDED: f32 = 33.0;
 /// The limits that are tried for each field, once the smallest size doesn't fit.
 const LINE_LIMITS: [usize; 6] = [12, 8, 5, 3, 2, 1];
 /// More lines fit on no card.
@@ -72,7 +74,7 @@ impl Rest {
 impl Column<'_> {
     /// The height that it needs for a headline of about this size. `None` if it is too narrow for that.
     pub fn need(&mut self, headline_size: f32) -> Option<f32> {
-        let rest = self.rest(TEXT_BY_PHOTO, LINES_MAX);
+        let rest = self.rest(self.manner.text_size_max, LINES_MAX);
         let Some(headline) = &self.words.headline else { return Some(rest.height()) };
         let style = headline.style();
         // a long sentence is set smaller
@@ -302,15 +304,24 @@ impl Column<'_> {
 
     /// A poll's choices side by side, in as few even rows as hold them. `None` for other items, and if one needs two lines.
     fn choices(&mut self, pen: Pen) -> Option<Block> {
-        let items = self.words.is_photo_poll.then_some(self.words.field("items"))?;
+        let count = self.words.is_photo_poll.then_some(self.words.field("items").len())?;
+        // a row for each would leave the headline or the photo little room
+        let smaller = Pen { size: pen.size.min(TEXT_CROWDED * self.setter.text_scale), ..pen };
+        [(pen, count), (pen, 2), (smaller, 2), (pen, 1)].into_iter().find_map(|(pen, in_row)| self.rows(pen, in_row))
+    }
+
+    /// The choices with so many in each row. `None` if a row is too wide.
+    fn rows(&mut self, pen: Pen, in_row: usize) -> Option<Block> {
+        let items = self.words.field("items");
         let pen = Pen { color: self.manner.tone.on_patch, ..pen };
         let side = pen.size * 0.7;
         let gap = pen.size * 0.36;
         let height = pen.size * 1.85;
         let widths = Vec::from_iter(items.iter().map(|item| self.setter.width(item, pen.role) * pen.size + 2.0 * side));
         let row_width = |row: &[f32]| row.iter().map(|width| width + gap).sum::<f32>() - gap;
-        let fits = |count: &usize| widths.chunks(*count).all(|row| row_width(row) <= self.width);
-        let in_row = [items.len(), 2, 1].into_iter().find(fits)?;
+        if widths.chunks(in_row).any(|row| row_width(row) > self.width) {
+            return None;
+        }
         let mut block = Block::default();
         for (items, widths) in items.chunks(in_row).zip(widths.chunks(in_row)) {
             let mut chips = Vec::from_iter(items.iter().zip(widths));

@@ -14,9 +14,11 @@ const EDGE_SLACK: f32 = 0.075;
 /// What a photo that is shown whole may lose at each edge, so that it can run to the card's edges or move in a Reel.
 const TRIM: f32 = 0.035;
 /// A photo that is less than this much wider than high usually shows one person or one thing.
-pub const TALL_RATIO: f32 = 1.15;
+const TALL_RATIO: f32 = 1.15;
 /// A thing's base has little detail, and often lies below what was found of it.
 const BASE_MARGIN: f32 = 0.08;
+/// The least share that is kept of a subject's width on a card, and of a product on a plain ground either way.
+const MOST_OF_IT: f32 = 0.72;
 /// A little zoom can move the subject clear of a panel.
 const ZOOMS: [f32; 3] = [1.0, 1.08, 1.16];
 /// A frame is for photos whose subject is in doubt, so it crops little.
@@ -32,6 +34,8 @@ pub struct Source<'a> {
     pub width: f32,
     pub height: f32,
     keep: Region,
+    /// The part of `keep` that must stay in view, if the rest may go.
+    heart: Option<Region>,
     /// The plain ground of a cut-out, which can be continued around it.
     pub ground: Option<Rgb>,
 }
@@ -59,13 +63,30 @@ impl<'a> Source<'a> {
             }
         }
         let width = size.width as f32;
-        Self { picture, subject, width, height: width / picture.ratio(), keep, ground }
+        Self { picture, subject, width, height: width / picture.ratio(), keep, heart: None, ground }
     }
 
     /// The same photo, of whose subject the lowest part may be covered. Heads never are.
     pub fn without_foot(self) -> Self {
         let bottom = self.keep.bottom.min(self.subject.core().bottom);
         Self { keep: Region { bottom, ..self.keep }, ..self }
+    }
+
+    /// The same photo, of whose subject a card must show only this share, if it fills the photo.
+    pub fn trimmed(self, share: f32) -> Self {
+        Self { heart: (share < 1.0).then(|| self.heart(share.max(MOST_OF_IT), share)), ..self }
+    }
+
+    /// See [`Subject::heart`]. In a wide photo people stand side by side, so they keep their width.
+    pub fn heart(&self, across: f32, down: f32) -> Region {
+        let least = if self.is_cut_out() { MOST_OF_IT } else { 0.0 };
+        let is_group = self.has_people() && self.width >= TALL_RATIO * self.height;
+        self.subject.heart(self.keep, if is_group { 1.0 } else { across.max(least) }, down.max(least))
+    }
+
+    /// Whether its subject fills it, and can spare its edges.
+    pub fn can_be_trimmed(&self) -> bool {
+        self.heart(0.0, 0.0) != self.keep
     }
 
     pub fn certainty(&self) -> Certainty {
@@ -91,9 +112,7 @@ impl<'a> Source<'a> {
 
     /// Where the subject is, if the whole photo lies here.
     pub fn subject_in(&self, image: Area) -> Area {
-        let x = |share: f32| image.x + share * image.width;
-        let y = |share: f32| image.y + share * image.height;
-        between(x(self.keep.left), y(self.keep.top), x(self.keep.right), y(self.keep.bottom))
+        placed(self.keep, image)
     }
 
     /// Where the whole photo lies if it fills `frame` and has its subject within `clear`. `None` if it can't.
@@ -108,16 +127,15 @@ impl<'a> Source<'a> {
     fn best_at(&self, frame: Area, clear: Area, scale: f32) -> Option<Area> {
         let width = self.width * scale;
         let height = self.height * scale;
-        let across =
-            offsets((frame.x, frame.right()), (clear.x, clear.right()), (self.keep.left, self.keep.right), width)?;
-        let down =
-            offsets((frame.y, frame.bottom()), (clear.y, clear.bottom()), (self.keep.top, self.keep.bottom), height)?;
+        let Region { left, top, right, bottom } = self.heart.unwrap_or(self.keep);
+        let across = offsets((frame.x, frame.right()), (clear.x, clear.right()), (left, right), width)?;
+        let down = offsets((frame.y, frame.bottom()), (clear.y, clear.bottom()), (top, bottom), height)?;
         let (clear_x, clear_y) = centre(clear);
         let scored = |image: Area| {
             let (x, y) = centre(self.subject_in(image));
             let off_centre = (x - clear_x).abs() / width + (y - clear_y).abs() / height;
             let interest = self.subject.share_in(part(image, clear).into());
-            (interest >= INTEREST_MIN).then_some((interest - 0.5 * off_centre, image))
+            (interest >= INTEREST_MIN || self.heart.is_some()).then_some((interest - 0.5 * off_centre, image))
         };
         let images = across.flat_map(|x| down.clone().map(move |y| Area::new(x, y, width, height)));
         images.filter_map(scored).max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, image)| image)
@@ -188,6 +206,13 @@ fn offsets(
     let steps = if most - least < 1.0 { 0 } else { POSITIONS };
     (least <= most + 0.5)
         .then(|| (0..=steps).map(move |step| least + (most - least) * f32::from(step) / f32::from(POSITIONS)))
+}
+
+/// Where a part of the photo lies, if all of it lies in `image`.
+pub fn placed(region: Region, image: Area) -> Area {
+    let x = |share: f32| image.x + share * image.width;
+    let y = |share: f32| image.y + share * image.height;
+    between(x(region.left), y(region.top), x(region.right), y(region.bottom))
 }
 
 /// The left, top, right and bottom of what lies in `area`, as shares of `whole`.

@@ -8,13 +8,15 @@ use super::faces::{Face, Faces, Role, Typesetter};
 use super::oklch::{legible, oklch};
 use super::palette::{Palette, Seeds, Tone};
 use super::plan::{Plan, Side};
-use super::shapes::{Shape, around, between, centre, line, rectangle, rounded};
+use super::shapes::{Shape, around, between, centre, line, moved, rectangle, rounded};
 use super::sheet::Sheet;
 use super::style::{Headlines, Padding, Row, Stress, Style};
 use crate::color::{WHITE, mix};
 use crate::{Brand, Rgb};
 
 const MARGIN: f32 = 80.0;
+/// How far the words on a plate move towards the edge that it hangs from.
+const LEAN: f32 = 32.0;
 
 static MEDIUM: &[u8] = include_bytes!("../../fonts/Jost-Medium.ttf");
 static FACES: Faces = Faces {
@@ -77,7 +79,7 @@ impl Style for Editorial {
     fn padding(&self, layout: Layout) -> Padding {
         match layout {
             Layout::Full => Padding { sides: MARGIN + 20.0, near: 40.0, far: 116.0 },
-            Layout::Split => Padding { sides: MARGIN, near: 52.0, far: 156.0 },
+            Layout::Split => Padding { sides: MARGIN, near: 44.0, far: 132.0 },
             Layout::Inset => Padding { sides: MARGIN, near: 60.0, far: 156.0 },
             Layout::Backdrop => Padding { sides: MARGIN + 20.0, near: 100.0, far: 190.0 },
         }
@@ -142,20 +144,23 @@ impl Style for Editorial {
         }
         sheet.photo(plan, 0.0);
         if plan.layout == Layout::Full {
-            match sheet.darken_below(plan) {
-                Some(ground) => tone = Tone { ground, soft: mix(ground, WHITE, 0.1), ..sheet.palette.dark }.legible(),
-                None => sheet
-                    .fill(rectangle(around(centre(plan.panel), words.width + 100.0, plan.panel.height)), tone.ground),
+            let mut lean = 0.0;
+            if let Some(ground) = sheet.darken_below(plan) {
+                tone = Tone { ground, soft: mix(ground, WHITE, 0.1), ..sheet.palette.dark }.legible();
+            } else {
+                // the plate hangs from one of the card's sides, and the photo runs down past the other
+                let is_right =
+                    if plan.side.is_beside() { plan.side == Side::Right } else { sheet.setter.is_right_to_left };
+                lean = if is_right { LEAN } else { -LEAN };
+                sheet.fill(rectangle(moved(plan.panel, 3.0 * lean, 0.0)), tone.ground);
             }
-            sheet.write(words, sheet.manner(tone));
-            return sheet.footer(around(centre(strip), strip.width, 60.0), tone);
+            sheet.write(moved(words, lean, 0.0), sheet.manner(tone));
+            return sheet.footer(moved(around(centre(strip), strip.width, 60.0), lean, 0.0), tone);
         }
         sheet.write(words, sheet.manner(tone));
         let (rule, slot) = match plan.side {
-            Side::Top => {
-                (strip.bottom() - 28.0, between(strip.x, strip.y + 40.0, strip.right(), strip.bottom() - 42.0))
-            }
-            _ => (strip.y + 32.0, between(strip.x, strip.y + 48.0, strip.right(), strip.bottom() - 36.0)),
+            Side::Top => (strip.bottom() - 20.0, Area { y: strip.bottom() - 106.0, height: 76.0, ..strip }),
+            _ => (strip.y + 20.0, Area { y: strip.y + 30.0, height: 76.0, ..strip }),
         };
         sheet.stroke(line([(strip.x, rule), (strip.right(), rule)]), tone.hairline(), 2.0);
         sheet.footer(slot, tone);

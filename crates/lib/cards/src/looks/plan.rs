@@ -3,15 +3,15 @@
 use shaping::Area;
 
 use super::api::{Design, Framing, Layout};
-use super::crop::{Source, TALL_RATIO, part};
+use super::column::{TEXT_BY_PHOTO, TEXT_CROWDED};
+use super::crop::{Source, part};
 use super::oklch::Oklch;
 use super::shapes::{between, centre};
 use super::sheet::Sheet;
 use super::style::Padding;
 
 /// How much each layout may enlarge a photo.
-const FULL_SCALE_MAX: f32 = 1.9;
-const SPLIT_SCALE_MAX: f32 = 2.0;
+const SCALE_MAX: f32 = 2.75;
 const INSET_SCALE_MAX: f32 = 1.75;
 const BACKDROP_SCALE_MAX: f32 = 3.2;
 /// A backdrop is often a photo's second use, so cards in turn show other parts of it.
@@ -23,15 +23,27 @@ const BACKDROP_PARTS: [Framing; 3] = [
 /// The share of a card's height that a panel on its photo may take.
 const PANEL_MAX: f32 = 0.42;
 /// The share of a card that a photo beside the words gets, unless its shape or their length forbids it.
-const PHOTO_USUAL: f32 = 0.55;
+const PHOTO_USUAL: f32 = 0.58;
+/// It gets less only if no crop allows this much, or the words can't do with the rest.
+const PHOTO_HALF: f32 = 0.5;
 /// With less, it gets a frame instead.
 const PHOTO_MIN: f32 = 0.4;
-/// A headline may shrink to this share of its usual size to give the photo room.
-const TIGHT: f32 = 0.76;
+/// The shares that are kept of a subject that fills its photo. Each is tried only if no layout holds the one before.
+const KEPT: [f32; 8] = [1.0, 0.85, 0.72, 0.62, 0.54, 0.46, 0.4, 0.34];
+/// For variety's sake, a card may show this much less of its subject than another layout would.
+const KEPT_SPARE: f32 = 0.2;
+/// The share of its usual size that a headline has, and the size of running text. They shrink to give the photo room.
+type Setting = (f32, f32);
+const USUAL: Setting = (1.0, TEXT_BY_PHOTO);
+const MODEST: Setting = (0.86, TEXT_BY_PHOTO);
+const TIGHT: Setting = (0.76, TEXT_BY_PHOTO);
+const CROWDED: Setting = (0.7, TEXT_CROWDED);
 /// Between an inset photo and the card's edges.
 const INSET_MARGIN: f32 = 80.0;
-/// On an upright card, the share of its height that a column beside the photo may fill.
-const NARROW_COLUMN_MAX: f32 = 0.42;
+/// How high a column beside the photo may be, unless the card is wide.
+const NARROW_COLUMN_MAX: f32 = 900.0;
+/// The share of a panel's width that each of its side margins may take.
+const SIDES_MAX: f32 = 0.135;
 /// The share of a story's top margin that the app's header covers for certain.
 const HEADER_SHARE: f32 = 0.4;
 /// A story fills the screen, and has room for a larger headline.
@@ -68,6 +80,17 @@ pub struct Plan<'a> {
     pub clear: Area,
     /// Where the whole photo would lie.
     pub image: Area,
+    /// One of [`KEPT`].
+    kept: f32,
+}
+
+/// One way to divide the card. The fields are those of [`Plan`].
+#[derive(Clone, Copy)]
+struct Division {
+    side: Side,
+    panel: Area,
+    frame: Area,
+    clear: Area,
 }
 
 impl Plan<'_> {
@@ -84,8 +107,8 @@ impl Plan<'_> {
     /// The words' own area, and the strip at the card's edge that holds the signature.
     pub fn divided(&self, padding: Padding) -> (Area, Area) {
         let Area { x, y, .. } = self.panel;
-        let left = x + sides(padding, self.side);
-        let right = self.panel.right() - sides(padding, self.side);
+        let left = x + sides(padding, self.panel.width);
+        let right = self.panel.right() - sides(padding, self.panel.width);
         let bottom = self.panel.bottom();
         match self.side {
             Side::Top => {
@@ -111,28 +134,24 @@ impl Plan<'_> {
 }
 
 /// A column beside the photo is narrow, and can't spare as much.
-fn sides(padding: Padding, side: Side) -> f32 {
-    if side.is_beside() { padding.sides.min(padding.sides * 0.5 + 40.0) } else { padding.sides }
+fn sides(padding: Padding, width: f32) -> f32 {
+    padding.sides.min(width * SIDES_MAX)
 }
 
 /// The plan to draw, and the layout that another design would try next.
 pub fn choose<'a>(sheet: &mut Sheet<'_>, source: Source<'a>, design: &Design) -> (Plan<'a>, Layout) {
     let mut planner = Planner { sheet, source, is_bound_to_subject: true, is_flipped: design.variation % 4 == 3 };
     let inset = planner.inset(design.variation % 2 == 1);
-    let mut full = planner.full();
-    let mut split = planner.split();
-    // a tall photo of people is worth more at the card's width than with their legs
-    if source.has_people() && source.width < TALL_RATIO * source.height && !planner.sheet.is_wide() {
-        planner.source = source.without_foot();
-        full = full.or_else(|| planner.full());
-        split = split.or_else(|| planner.split());
-    }
+    let full = planner.full();
+    let split = planner.split();
     let suitable: Vec<Plan<'a>> = [full, split, Some(inset)].into_iter().flatten().collect();
     let find = |layout| suitable.iter().copied().find(|plan| plan.layout == layout);
     // not every card of a week has its words on the photo
     let wants_full = source.is_upright() != planner.sheet.is_wide() || design.variation.is_multiple_of(3);
     let is_change = design.variation % CHANGE_PERIOD == 2;
     let usual = match (full, split) {
+        (Some(full), Some(split)) if full.kept > split.kept + KEPT_SPARE => full,
+        (Some(full), Some(split)) if split.kept > full.kept + KEPT_SPARE => split,
         (Some(full), Some(_)) if wants_full != is_change => full,
         (Some(_), Some(split)) => split,
         (Some(only), None) | (None, Some(only)) => only,
@@ -168,12 +187,16 @@ struct Planner<'a, 'sheet, 'card> {
 }
 
 impl<'a> Planner<'a, '_, '_> {
-    /// The height of a panel of this width, with the headline at a share of its usual size.
-    fn need(&mut self, layout: Layout, side: Side, width: f32, share: f32) -> Option<f32> {
+    /// The height of a panel of this width.
+    fn need(&mut self, layout: Layout, width: f32, (share, text_size): Setting) -> Option<f32> {
         let padding = self.sheet.style.padding(layout);
         let size =
             self.sheet.style.headlines().size_by_photo * share * if self.sheet.is_story() { STORY_SCALE } else { 1.0 };
-        Some(self.sheet.need(width - 2.0 * sides(padding, side), size)? + padding.near + padding.far)
+        Some(
+            self.sheet.need_with_text(width - 2.0 * sides(padding, width), size, text_size)?
+                + padding.near
+                + padding.far,
+        )
     }
 
     fn beside(&self) -> [Side; 2] {
@@ -184,12 +207,18 @@ impl<'a> Planner<'a, '_, '_> {
         }
     }
 
-    fn plan(&self, layout: Layout, side: Side, [panel, frame, clear]: [Area; 3], scale_max: f32) -> Option<Plan<'a>> {
+    fn plan(&self, layout: Layout, Division { side, panel, frame, clear }: Division, kept: f32) -> Option<Plan<'a>> {
+        let source = self.source.trimmed(kept);
         // a story's header would lie on a face
-        let top = if self.source.has_people() { clear.y.max(self.sheet.safe.y * HEADER_SHARE) } else { clear.y };
+        let top = if source.has_people() { clear.y.max(self.sheet.safe.y * HEADER_SHARE) } else { clear.y };
         let clear = between(clear.x, top, clear.right(), clear.bottom());
-        let image = if self.is_bound_to_subject { self.source.holding(frame, clear, scale_max)? } else { frame };
-        Some(Plan { source: self.source, layout, side, panel, frame, clear, image })
+        let image = if self.is_bound_to_subject { source.holding(frame, clear, SCALE_MAX)? } else { frame };
+        Some(Plan { source, layout, side, panel, frame, clear, image, kept })
+    }
+
+    /// The first of the divisions that show the most of the subject.
+    fn best(&self, layout: Layout, divisions: &[Division]) -> Option<Plan<'a>> {
+        KEPT.into_iter().find_map(|kept| divisions.iter().find_map(|division| self.plan(layout, *division, kept)))
     }
 
     /// The panel of this thickness at one side of the safe area, and the rest of the card.
@@ -218,31 +247,24 @@ impl<'a> Planner<'a, '_, '_> {
         if (self.source.ground.is_some() && self.is_bound_to_subject) || has_list {
             return None;
         }
-        for share in [1.0, TIGHT] {
-            if self.sheet.is_wide() {
-                let width = card.width * 0.46;
-                let Some(height) = self.need(Layout::Full, Side::Left, width, share) else { continue };
-                for side in self.beside().into_iter().filter(|_| height <= card.height * 0.8) {
-                    let (column, clear) = self.divide(side, width);
-                    let panel = Area { y: card.height - height, height, ..column };
-                    if let Some(plan) = self.plan(Layout::Full, side, [panel, card, clear], FULL_SCALE_MAX) {
-                        return Some(plan);
-                    }
-                }
-                continue;
-            }
-            let Some(height) = self.need(Layout::Full, Side::Bottom, card.width, share) else { continue };
-            for side in [Side::Bottom, Side::Top].into_iter().filter(|_| height <= self.sheet.safe.height * PANEL_MAX) {
-                let (panel, clear) = self.divide(side, height);
-                if let Some(plan) = self.plan(Layout::Full, side, [panel, card, clear], FULL_SCALE_MAX) {
-                    return Some(plan);
-                }
-            }
-        }
-        None
+        let is_wide = self.sheet.is_wide();
+        let (width, height_max) = if is_wide {
+            (card.width * 0.46, card.height * 0.8)
+        } else {
+            (card.width, self.sheet.safe.height * PANEL_MAX)
+        };
+        let sides = if is_wide { self.beside() } else { [Side::Bottom, Side::Top] };
+        let heights = [USUAL, TIGHT].map(|setting| self.need(Layout::Full, width, setting));
+        let heights = heights.into_iter().flatten().filter(|height| *height <= height_max);
+        let division = |side: Side, height: f32| {
+            let (panel, clear) = self.divide(side, if is_wide { width } else { height });
+            let panel = if is_wide { Area { y: card.height - height, height, ..panel } } else { panel };
+            Division { side, panel, frame: card, clear }
+        };
+        self.best(Layout::Full, &Vec::from_iter(heights.flat_map(|height| sides.map(|side| division(side, height)))))
     }
 
-    fn split_at(&self, side: Side, thickness: f32) -> Option<Plan<'a>> {
+    fn split_at(&self, side: Side, thickness: f32) -> Division {
         let (panel, frame) = self.divide(side, thickness);
         let seam = self.sheet.style.seam();
         let clear = match side {
@@ -251,39 +273,56 @@ impl<'a> Planner<'a, '_, '_> {
             Side::Left => Area { x: frame.x + seam, width: frame.width - seam, ..frame },
             Side::Right => Area { width: frame.width - seam, ..frame },
         };
-        self.plan(Layout::Split, side, [panel, frame, clear], SPLIT_SCALE_MAX)
+        Division { side, panel, frame, clear }
     }
 
+    /// A subject loses its edges before its photo gets less than half of the card.
     fn split(&mut self) -> Option<Plan<'a>> {
-        if self.sheet.is_wide() { self.split_beside() } else { self.split_across().or_else(|| self.split_beside()) }
+        let card = self.sheet.area;
+        let mut divisions = if self.sheet.is_wide() { Vec::new() } else { self.splits_across() };
+        divisions.extend(self.splits_beside());
+        let is_large = |Division { frame, .. }: &Division| {
+            (frame.width + 0.5) * (frame.height + 0.5) >= PHOTO_HALF * card.width * card.height
+        };
+        let (large, small): (Vec<_>, Vec<_>) = divisions.into_iter().partition(is_large);
+        self.best_split(large).or_else(|| self.best_split(small))
     }
 
-    /// The words get their usual room, or more for a wide photo, or less for a tall one. A small photo comes last.
-    fn split_across(&mut self) -> Option<Plan<'a>> {
+    /// Setting words takes longer than placing a photo, so only a column that would be chosen is measured.
+    fn best_split(&mut self, mut divisions: Vec<Division>) -> Option<Plan<'a>> {
+        let height_max = if self.sheet.is_wide() { self.sheet.area.height } else { NARROW_COLUMN_MAX };
+        loop {
+            let plan = self.best(Layout::Split, &divisions)?;
+            let width = plan.panel.width;
+            if !plan.side.is_beside() || self.need(Layout::Split, width, TIGHT).is_some_and(|need| need <= height_max) {
+                return Some(plan);
+            }
+            divisions.retain(|division| division.panel.width > width);
+        }
+    }
+
+    /// The words get their usual room, or less for a tall photo, or more for a wide one.
+    fn splits_across(&mut self) -> Vec<Division> {
         let card = self.sheet.area;
-        let most = self.sheet.safe.bottom() - card.height * PHOTO_MIN;
-        let least = self.need(Layout::Split, Side::Bottom, card.width, TIGHT).filter(|least| *least <= most)?;
-        let fair = (self.sheet.safe.bottom() - card.height * PHOTO_USUAL).max(least);
-        let usual = self.need(Layout::Split, Side::Bottom, card.width, 1.0).unwrap_or(least).clamp(least, fair);
-        let larger = (0_u8..).map(|step| usual + f32::from(step) * STEP).take_while(|height| *height <= most);
-        let smaller = (1_u8..).map(|step| usual - f32::from(step) * STEP).take_while(|height| *height > least);
-        let mut heights: Vec<f32> = larger.chain(smaller).chain([least]).collect();
-        heights.sort_by_key(|height| *height > fair);
+        let [fair, half, most] =
+            [PHOTO_USUAL, PHOTO_HALF, PHOTO_MIN].map(|share| self.sheet.safe.bottom() - card.height * share);
+        let Some(tight) = self.need(Layout::Split, card.width, TIGHT) else { return Vec::new() };
+        let least =
+            if tight > fair { self.need(Layout::Split, card.width, CROWDED).unwrap_or(tight).max(fair) } else { tight };
+        let usual = self.need(Layout::Split, card.width, USUAL).unwrap_or(least).min(fair).max(least);
+        let smaller = (0_u8..).map(|step| usual - f32::from(step) * STEP).take_while(|height| *height > least);
+        let larger = (1_u8..).map(|step| usual + f32::from(step) * STEP).take_while(|height| *height <= most);
+        let heights = smaller.chain([least]).chain(larger).chain([half.max(least)]).filter(|height| *height <= most);
         let sides =
             if self.is_flipped && !self.sheet.is_story() { &[Side::Top, Side::Bottom][..] } else { &[Side::Bottom] };
-        sides.iter().find_map(|side| heights.iter().find_map(|height| self.split_at(*side, *height)))
+        sides.iter().flat_map(|side| heights.clone().map(|height| self.split_at(*side, height))).collect()
     }
 
-    fn split_beside(&mut self) -> Option<Plan<'a>> {
-        let card = self.sheet.area;
+    fn splits_beside(&self) -> Vec<Division> {
         let [side, _] = self.beside();
         let shares: &[f32] =
-            if self.sheet.is_wide() { &[0.44, 0.48, 0.4, 0.52, 0.56, 0.36, 0.6] } else { &[0.44, 0.48, 0.4] };
-        let height_max = self.sheet.safe.height * if self.sheet.is_wide() { 1.0 } else { NARROW_COLUMN_MAX };
-        shares.iter().map(|share| share * card.width).find_map(|width| {
-            self.need(Layout::Split, side, width, TIGHT).filter(|need| *need <= height_max)?;
-            self.split_at(side, width)
-        })
+            if self.sheet.is_wide() { &[0.44, 0.48, 0.4, 0.36, 0.52, 0.56, 0.6] } else { &[0.44, 0.4, 0.5] };
+        shares.iter().map(|share| self.split_at(side, share * self.sheet.area.width)).collect()
     }
 
     /// Words would lie on a face, and a cut-out leaves most of the card blank.
@@ -297,7 +336,16 @@ impl<'a> Planner<'a, '_, '_> {
         let framing = *BACKDROP_PARTS.get(usize::from(variation) % BACKDROP_PARTS.len())?;
         let image = source.as_chosen(frame, framing);
         let panel = self.sheet.safe;
-        Some(Plan { source, layout: Layout::Backdrop, side: Side::Bottom, panel, frame, clear: frame, image })
+        Some(Plan {
+            source,
+            layout: Layout::Backdrop,
+            side: Side::Bottom,
+            panel,
+            frame,
+            clear: frame,
+            image,
+            kept: 1.0,
+        })
     }
 
     /// It suits every photo. A small one has no other layout, so the words take turns above and below it.
@@ -308,8 +356,8 @@ impl<'a> Planner<'a, '_, '_> {
             let [side, _] = self.beside();
             (side, safe.width * if self.source.is_upright() { 0.54 } else { 0.46 })
         } else {
-            let share = if self.source.width < 1.2 * self.source.height { TIGHT + 0.1 } else { 1.0 };
-            let need = self.need(Layout::Inset, Side::Bottom, safe.width, share);
+            let setting = if self.source.width < 1.2 * self.source.height { MODEST } else { USUAL };
+            let need = self.need(Layout::Inset, safe.width, setting);
             (Side::Bottom, need.unwrap_or(f32::MAX).min(safe.height * 0.62))
         };
         let (mut panel, rest) = self.divide(side, thickness);
@@ -335,6 +383,6 @@ impl<'a> Planner<'a, '_, '_> {
                 side = Side::Top;
             }
         }
-        Plan { source: self.source, layout: Layout::Inset, side, panel, frame, clear: frame, image }
+        Plan { source: self.source, layout: Layout::Inset, side, panel, frame, clear: frame, image, kept: 1.0 }
     }
 }

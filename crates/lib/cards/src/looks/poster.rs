@@ -102,7 +102,7 @@ impl Style for Poster {
     fn padding(&self, layout: Layout) -> Padding {
         match layout {
             Layout::Full => Padding { sides: MARGIN + 24.0, near: 24.0, far: 72.0 },
-            Layout::Split => Padding { sides: MARGIN, near: 104.0, far: 60.0 },
+            Layout::Split => Padding { sides: MARGIN, near: 96.0, far: 48.0 },
             Layout::Inset => Padding { sides: MARGIN + 24.0, near: 76.0, far: 130.0 },
             Layout::Backdrop => Padding { sides: MARGIN + 10.0, near: 100.0, far: 220.0 },
         }

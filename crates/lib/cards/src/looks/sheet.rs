@@ -185,7 +185,12 @@ impl<'a> Sheet<'a> {
 
     /// The height that the words need beside a photo. `None` if they are too wide for a headline of this size.
     pub fn need(&mut self, width: f32, headline_size: f32) -> Option<f32> {
-        let manner = Manner { text_size_max: TEXT_BY_PHOTO, ..self.manner(self.tone) };
+        self.need_with_text(width, headline_size, TEXT_BY_PHOTO)
+    }
+
+    /// As [`Self::need`], with running text of this size.
+    pub fn need_with_text(&mut self, width: f32, headline_size: f32, text_size: f32) -> Option<f32> {
+        let manner = Manner { text_size_max: text_size, ..self.manner(self.tone) };
         Column { style: self.style, words: self.words, setter: &mut self.setter, manner, width }.need(headline_size)
     }
 

@@ -94,7 +94,7 @@ impl Style for Soft {
     fn padding(&self, layout: Layout) -> Padding {
         match layout {
             Layout::Full => Padding { sides: MARGIN + 44.0, near: 56.0, far: 88.0 },
-            Layout::Split => Padding { sides: MARGIN - 12.0, near: 48.0, far: 156.0 },
+            Layout::Split => Padding { sides: MARGIN - 24.0, near: 40.0, far: 124.0 },
             Layout::Inset => Padding { sides: MARGIN - 12.0, near: 56.0, far: 156.0 },
             Layout::Backdrop => Padding { sides: MARGIN, near: 100.0, far: 250.0 },
         }

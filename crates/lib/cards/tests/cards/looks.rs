@@ -197,6 +197,17 @@ fn a_head_is_whole_and_uncovered_wherever_it_is() {
 }
 
 #[test]
+fn a_head_low_in_a_box_that_fills_the_photo_is_not_trimmed_away() {
+    let photo = portrait(1_400, 2_000, (0.5, 0.6));
+    let photo = Some(Photo { picture: photo.picture.marked(Some([0.0, 0.0, 1.0, 1.0])), ..photo });
+    for look in Look::ALL {
+        let draft = Draft { photo: photo.clone(), size: small(Size::SQUARE), ..Draft::new(look, "Meet our baker") };
+        let place = draft.draw().photo.unwrap();
+        assert!(place.clear[3] >= 0.66, "{look:?}: {place:?}");
+    }
+}
+
+#[test]
 fn an_upright_photo_fills_the_card_and_a_small_one_is_framed() {
     for look in Look::ALL {
         let place = |photo| Draft { photo: Some(photo), ..Draft::new(look, "Meet our baker") }.draw().photo.unwrap();

@@ -1,4 +1,4 @@
-//! A marked subject stays whole, and so does a photo whose subject is in doubt.
+//! A marked subject stays whole, unless it fills its photo. Then it may lose its sides and its base, so that the photo is large.
 
 use cards::looks::reel::{FPS, Footage, Reel, Role, Scene};
 use cards::looks::{Framing, Layout, Look, Photo};
@@ -12,8 +12,11 @@ fn marked(photo: &Photo, mark: [f32; 4]) -> Option<Photo> {
     Some(Photo { picture: photo.picture.clone().marked(Some(mark)), ..photo.clone() })
 }
 
-fn any_box(random: &mut fastrand::Rng) -> [f32; 4] {
-    let [width, height] = [(); 2].map(|()| 0.1 + 0.9 * random.f32().powi(2));
+/// With its margin, a longer side fills the photo.
+const SIDE_MAX: f32 = 0.53;
+
+fn any_box(random: &mut fastrand::Rng, sides: std::ops::Range<f32>) -> [f32; 4] {
+    let [width, height] = [(); 2].map(|()| sides.start + (sides.end - sides.start) * random.f32());
     let left = random.f32() * (1.0 - width);
     let top = random.f32() * (1.0 - height);
     [left, top, left + width, top + height]
@@ -29,7 +32,7 @@ fn a_marked_box_is_whole_and_uncovered_in_every_look_size_and_design() {
     let photos = [busy(1_500, 2_000), busy(2_000, 1_332), busy(1_600, 1_600)];
     for look in Look::ALL {
         for size in Size::ALL {
-            let mark = any_box(&mut random);
+            let mark = any_box(&mut random, 0.1..SIDE_MAX);
             let photo = marked(&photos[random.usize(..photos.len())], mark);
             let mut draft = Draft { photo, size: small(size), ..Draft::new(look, "Our new oak stairs") };
             for _ in 0..3 {
@@ -42,13 +45,56 @@ fn a_marked_box_is_whole_and_uncovered_in_every_look_size_and_design() {
     }
 }
 
+/// The upper middle of a box.
+fn heart([left, top, right, bottom]: [f32; 4]) -> [f32; 4] {
+    let side = 0.15 * (right - left);
+    [left + side, top, right - side, top + 0.3 * (bottom - top)]
+}
+
+fn area([left, top, right, bottom]: [f32; 4]) -> f32 {
+    (right - left) * (bottom - top)
+}
+
 #[test]
-fn a_busy_photo_is_shown_whole_unless_it_is_marked_and_a_framing_wins() {
+fn a_subject_that_fills_its_photo_keeps_its_heart_and_gets_half_of_the_card() {
+    let mut random = fastrand::Rng::with_seed(20);
+    let photos = [busy(600, 800), busy(600, 600), busy(800, 600), busy(2_000, 1_332)];
+    let choices = "Roasted until golden\nRaw, with a little salt\nSimmered with greens\nNothing. Case closed.";
+    for look in Look::ALL {
+        let drafts = [
+            Draft::new(look, "Our new oak stairs").with("text", "Made in our own workshop"),
+            Draft { template: "list", ..Draft::new(look, "What wins over a turnip skeptic?") }.with("items", choices),
+            Draft { template: "quote", ..Draft::new(look, "The whole room fell quiet when the flowers arrived") }
+                .with("author", "Maya Okafor"),
+        ];
+        for mut draft in drafts {
+            for (photo, size) in
+                photos.iter().flat_map(|photo| [Size::SQUARE, Size::PORTRAIT].map(|size| (photo, size)))
+            {
+                let mark = any_box(&mut random, 0.62..1.0);
+                draft.photo = marked(photo, mark);
+                draft.size = small(size);
+                draft.design.variation = random.u16(..);
+                let drawn = draft.draw();
+                let place = drawn.photo.unwrap();
+                let about = format!("{look:?} {} {size:?} {:?} {mark:?}: {place:?}", draft.template, photo.size());
+                assert!(area(place.frame) > 0.499 && holds(place.clear, heart(mark), 0.002), "{about}");
+                assert_eq!(drawn.rendered.findings, [], "{about}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_busy_photo_keeps_its_heart_unless_it_is_marked_and_a_framing_wins() {
     for look in Look::ALL {
         for photo in [busy(1_500, 2_000), busy(2_000, 1_332)] {
             let mut draft = Draft { photo: Some(photo.clone()), ..Draft::new(look, "Our new oak stairs") };
-            let whole = draft.draw().photo.unwrap();
-            assert!(holds(whole.clear, [0.0, 0.0, 1.0, 1.0], 0.04), "{look:?}: {whole:?}");
+            let place = draft.draw().photo.unwrap();
+            assert!(
+                area(place.frame) >= 0.5 && holds(place.clear, heart([0.0, 0.0, 1.0, 1.0]), 0.04),
+                "{look:?}: {place:?}"
+            );
 
             draft.photo = marked(&photo, [0.6, 0.1, 0.9, 0.4]);
             assert_eq!(draft.draw().photo.unwrap().layout, Layout::Full, "{look:?}");
@@ -75,7 +121,7 @@ fn a_reel_shows_all_of_a_marked_box_from_its_first_frame_to_its_last() {
     let mut random = fastrand::Rng::with_seed(19);
     for (index, look) in Look::ALL.into_iter().cycle().take(10).enumerate() {
         let (width, height) = [(600, 800), (960, 640)][index % 2];
-        let mark = any_box(&mut random);
+        let mark = any_box(&mut random, 0.1..SIDE_MAX);
         let footage = Footage::Photo(with_red_box(width, height, mark).marked(Some(mark)));
         let mut draft = Draft::new(look, "Our new oak stairs");
         draft.brand.colors = vec![[20, 60, 160]];
@@ -100,19 +146,21 @@ fn a_reel_shows_all_of_a_marked_box_from_its_first_frame_to_its_last() {
 }
 
 #[test]
-fn a_reel_fills_its_frame_with_a_view_and_continues_a_wide_subject_with_its_own_colours() {
+fn a_reel_fills_its_frame_with_a_view_or_a_heap_and_continues_a_wide_subject_with_its_own_colours() {
     let still = |look, picture| {
         let draft = Draft::new(look, "Our new oak stairs");
         let scene = Scene { fields: draft.fields, footage: Footage::Photo(picture), ..Scene::default() };
         Reel { look, brand: draft.brand, headline_font: None, variation: 0 }.still(1, &scene, 270).unwrap()
     };
     let view = busy(6_000, 4_000).picture;
+    let heap = busy(2_400, 2_400).picture;
+    let most = Some([0.02, 0.1, 0.98, 0.9]);
     for look in Look::ALL {
-        for (mark, is_sharp) in [(None, true), (Some([0.02, 0.1, 0.98, 0.9]), false)] {
-            let frame = still(look, view.clone().marked(mark));
+        for (picture, mark, is_sharp) in [(&view, None, true), (&heap, most, true), (&view, most, false)] {
+            let frame = still(look, picture.clone().marked(mark));
             for y in [2.0, 476.0] {
                 let row = crate::pixels(&frame, [0.0, y, 270.0, y + 1.0]);
-                assert!(row.iter().all(|[red, _, blue]| blue > red), "{look:?} {mark:?}: {row:?}");
+                assert!(row.iter().all(|[red, green, _]| green > red), "{look:?} {mark:?}: {row:?}");
                 let has_edges = row.windows(2).any(|pair| pair[0][2].abs_diff(pair[1][2]) > 20);
                 assert_eq!(has_edges, is_sharp, "{look:?} {mark:?} at {y}");
             }

@@ -1,11 +1,11 @@
 //! Finds a slow move towards a photo's subject that keeps it in view throughout.
 
 use shaping::Area;
-use subject::{Certainty, Region};
+use subject::Certainty;
 
 use super::calm::Texture;
 use super::{Role, zones};
-use crate::looks::crop::{Source, part};
+use crate::looks::crop::{Source, part, placed};
 use crate::looks::shapes::{Point, around, between, centre, moved};
 
 /// How much closer the camera gets in a scene.
@@ -49,6 +49,10 @@ const COVERED_ABOVE_MAX: f32 = 0.06;
 /// There is no head where a photo is less busy than this, so a plate may cover more.
 const CALM: f32 = 0.03;
 const CALM_COVERED_MAX: f32 = 0.16;
+/// The shares of its width and height that a subject which fills its photo keeps in view, so that the photo fills the frame.
+const HEART: (f32, f32) = (0.5, 0.42);
+/// The share of such a subject's height that a plate above it may cover.
+const HEART_TOP_COVERED_MAX: f32 = 0.08;
 /// What a busy place for the plate costs, and what a subject that no app covers gains.
 const BUSYNESS_WEIGHT: f32 = 2.0;
 const UNCOVERED_WEIGHT: f32 = 0.3;
@@ -59,6 +63,17 @@ pub struct Stage {
     pub clear: Area,
     /// It may cover a little of the subject, but no head and no lettering.
     pub plate: Option<Area>,
+}
+
+impl Stage {
+    /// Whether this share of the area is in view, and as much is uncovered.
+    fn shows(self, area: Area, least: f32) -> bool {
+        let share = |within| {
+            let (across, down) = shares_within(area, within);
+            across * down
+        };
+        share(self.clear) >= least && self.plate.is_none_or(|plate| share(plate) <= 1.0 - least)
+    }
 }
 
 impl From<Area> for Stage {
@@ -158,6 +173,24 @@ impl<'a> Operator<'a, '_> {
         Camera { source, frame, from, to: self.pushed(from, frame, push) }
     }
 
+    /// Fills the frame at the cost of the subject's edges. `None` if its heart would be cut or covered.
+    pub fn trimming(&self, frame: Area, stage: Stage, scale_max: f32) -> Option<Camera<'a>> {
+        let source = self.source;
+        let camera = self.filling(frame);
+        let (across, down) = HEART;
+        let keeps_heart = |image: Area| {
+            let heart = placed(source.heart(across, down), image);
+            let subject = source.subject_in(image);
+            let top = subject.y + (HEART_TOP_COVERED_MAX * subject.height).min(subject.height - heart.height);
+            let is_uncovered = stage.plate.is_none_or(|plate| plate.bottom() <= top || plate.y >= heart.bottom());
+            let (across, down) = shares_within(heart, camera.frame);
+            across * down >= WHOLE && is_uncovered && self.keeps_heads_and_lettering(image, stage)
+        };
+        let can_spare_edges = !self.is_clip && !source.is_cut_out() && source.can_be_trimmed();
+        let is_possible = can_spare_edges && source.filling(frame) <= scale_max;
+        (is_possible && [camera.from, camera.to].into_iter().all(keeps_heart)).then_some(camera)
+    }
+
     /// Whether a crop that wasn't checked might cut something that matters.
     pub fn needs_whole(&self) -> bool {
         let has_details = !self.source.picture.subject().heads_and_lettering().is_empty();
@@ -166,7 +199,7 @@ impl<'a> Operator<'a, '_> {
         self.source.is_cut_out() || has_details || is_view || self.keeps_all_of_subject()
     }
 
-    /// A marked box stays whole, but the camera may pan across a view. A clip is expected to fill the screen.
+    /// A marked box is not left to chance, but the camera may pan across a view. A clip is expected to fill the screen.
     fn keeps_all_of_subject(&self) -> bool {
         !self.is_clip && self.source.certainty() == Certainty::Marked
     }
@@ -187,22 +220,19 @@ impl<'a> Operator<'a, '_> {
         Camera { from: from.unwrap_or(camera.from), ..camera }
     }
 
-    /// Whether heads, lettering and a cut-out are whole and uncovered.
-    fn keeps_details(&self, image: Area, Stage { clear, plate }: Stage) -> bool {
-        let share = |area, within| {
-            let (across, down) = shares_within(area, within);
-            across * down
-        };
-        let whole = if self.source.certainty() == Certainty::Marked { ALL } else { WHOLE };
-        let is_untouched =
-            |area| share(area, clear) >= whole && plate.is_none_or(|plate| share(area, plate) <= 1.0 - whole);
-        let found = self.source.picture.subject();
-        if self.keeps_all_of_subject() && share(self.source.subject_in(image), clear) < WHOLE {
-            return false;
+    /// Whether heads, lettering, a cut-out and a marked box are whole and uncovered.
+    fn keeps_details(&self, image: Area, stage: Stage) -> bool {
+        let subject = self.source.subject_in(image);
+        if self.source.certainty() == Certainty::Marked {
+            return stage.shows(subject, ALL) && subject.bottom() <= zones::CAPTION;
         }
-        let mut details = found.heads_and_lettering().iter().map(|region| placed(*region, image));
-        details.all(|area| is_untouched(area) && area.bottom() <= zones::CAPTION)
-            && (!self.source.is_cut_out() || is_untouched(self.source.subject_in(image)))
+        self.keeps_heads_and_lettering(image, stage) && (!self.source.is_cut_out() || stage.shows(subject, WHOLE))
+    }
+
+    fn keeps_heads_and_lettering(&self, image: Area, stage: Stage) -> bool {
+        let mut details =
+            self.source.picture.subject().heads_and_lettering().iter().map(|region| placed(*region, image));
+        details.all(|area| stage.shows(area, WHOLE) && area.bottom() <= zones::CAPTION)
     }
 
     /// How well the subject shows. `None` if too little of it does.
@@ -240,13 +270,6 @@ impl<'a> Operator<'a, '_> {
         let cost = 2.0 * covered + BUSYNESS_WEIGHT * busyness + 0.5 * off_centre;
         (interest - covered >= INTEREST_MIN && covered <= covered_max).then_some(gain - cost)
     }
-}
-
-/// Where a part of the photo lies, if all of it lies in `image`.
-fn placed(region: Region, image: Area) -> Area {
-    let x = |share: f32| image.x + share * image.width;
-    let y = |share: f32| image.y + share * image.height;
-    between(x(region.left), y(region.top), x(region.right), y(region.bottom))
 }
 
 /// The shares of an area's width and height that lie within another.

@@ -14,7 +14,7 @@ use crate::looks::shapes::{around, between, centre, moved};
 use crate::looks::sheet::Sheet;
 
 /// How much footage may be enlarged. A phone shows a frame at about a third of its pixels' size, and motion hides the rest.
-const SCALE_MAX: f32 = 3.1;
+const SCALE_MAX: f32 = 3.3;
 /// A small photo would otherwise be a narrow band.
 const WINDOW_SCALE_MAX: f32 = 4.0;
 /// Between the frame's edge and the words.
@@ -160,16 +160,22 @@ impl Stager<'_, '_> {
         let padding = if self.role == Role::Closing { CLOSING_PADDING } else { PLATE_PADDING };
         let steadiness = if operator.is_clip { STEADINESS } else { 0.0 };
         let shares: &[f32] = if self.role == Role::Hook { &[1.0, 0.84, 0.7] } else { &[1.0, 0.86] };
-        shares.iter().copied().find_map(|shrunk| {
-            let height =
-                Some(self.words_height(shrunk)).filter(|height| height - self.signature_height <= PLATE_WORDS_MAX)?;
+        let heights = Vec::from_iter(shares.iter().map(|shrunk| self.words_height(*shrunk)));
+        let heights = || heights.iter().copied().filter(|height| height - self.signature_height <= PLATE_WORDS_MAX);
+        let stage = |words: Area| Stage { clear, plate: (words.height > 0.0).then(|| words.inset(-padding)) };
+        let whole = heights().find_map(|height| {
             let places = [(self.above(height), 0.0), (self.below(height), steadiness)];
             let rated = places.into_iter().filter_map(|(words, bonus)| {
-                let stage = Stage { clear, plate: (height > 0.0).then(|| words.inset(-padding)) };
-                let (merit, camera) = operator.holding(frame, stage, SCALE_MAX)?;
+                let (merit, camera) = operator.holding(frame, stage(words), SCALE_MAX)?;
                 Some((merit + bonus, (words, camera)))
             });
             rated.max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, staged)| staged)
+        });
+        // the plate lies on the subject then, so it is the smallest
+        whole.or_else(|| {
+            let height = heights().next_back()?;
+            let trimmed = |words: Area| Some((words, operator.trimming(frame, stage(words), SCALE_MAX)?));
+            trimmed(self.above(height)).or_else(|| trimmed(self.below(height)))
         })
     }
 
@@ -207,7 +213,8 @@ impl Stager<'_, '_> {
         let held = (0..steps as u8).find_map(|step| {
             let towards = |from: f32, to: f32| from + (to - from) * f32::from(step) / steps;
             let frame = placed(towards(largest_width, whole.width), towards(largest_height, whole.height));
-            operator.holding(frame, frame.into(), WINDOW_SCALE_MAX).map(|(_, camera)| camera)
+            let whole = operator.holding(frame, frame.into(), WINDOW_SCALE_MAX).map(|(_, camera)| camera);
+            whole.or_else(|| operator.trimming(frame, frame.into(), WINDOW_SCALE_MAX))
         });
         let least = if operator.needs_whole() { 0.0 } else { (whole.width / WINDOW_RATIO_MAX).min(largest_height) };
         let camera = held.unwrap_or_else(|| operator.filling(placed(whole.width, whole.height.max(least))));
