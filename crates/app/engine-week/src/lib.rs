@@ -3,6 +3,7 @@
 //! Start at `planner/import.rs`, which takes a pasted week through its five steps. The rules that need no I/O are in
 //! [`assistant::week`] and [`assistant::by_rules`]. Every request to a model goes through [`engine_assistant`].
 
+mod chat_marks;
 pub mod dates;
 mod last_week;
 mod photo_groups;

@@ -12,7 +12,7 @@ use crate::reports::ExportReport;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GetChatRequest {
-    /// The command's name and its request, such as `{"suggest_text": {"task": "shorten", "text": "…"}}`.
+    /// An object with the command's name as its only key, and that command's request as the value.
     pub command: ChatCommand,
 }
 

@@ -23,7 +23,7 @@ use super::news_items::{Changing, Stored, check_rights, fact_of, start_of, today
 use super::news_reminder::{first_draft, is_reminder, lead_in, reminder, reminder_day};
 use super::stored::Entry;
 use super::{draft_own_words, persona_of, sources};
-use crate::questions::reply_chat::{day_sent, without_chat_marks};
+use crate::chat_marks::{day_sent, without_chat_marks};
 
 pub(super) fn view(id: DocumentId, news: News) -> NewsView {
     let from = start_of(&news);

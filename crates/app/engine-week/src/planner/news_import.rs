@@ -25,7 +25,7 @@ use super::changes::wishes;
 use super::news::Reader;
 use super::news_items::{documents, fact_of, may_change_facts, source_of};
 use super::settings;
-use crate::questions::reply_chat::without_chat_marks;
+use crate::chat_marks::without_chat_marks;
 
 fn for_writer(note: &Typed<OwnerNote>) -> Note {
     Note { id: note.id, text: note.text.text.clone(), written: note.text.written }

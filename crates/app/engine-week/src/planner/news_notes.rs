@@ -27,7 +27,7 @@ use super::news_correction::{Followed, correct, remove};
 use super::news_items::{Changing, Stored, check_rights, documents, fact_of, instruction_view, today};
 use super::persona_of;
 use super::stored;
-use crate::questions::reply_chat::day_sent;
+use crate::chat_marks::day_sent;
 
 fn open_note(note: &Typed<OwnerNote>) -> OpenNote {
     let OwnerNote { written, is_read, .. } = note.text;

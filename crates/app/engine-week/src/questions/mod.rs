@@ -6,7 +6,6 @@ mod bank;
 mod commands;
 mod offers;
 mod reply;
-pub(crate) mod reply_chat;
 mod reply_end;
 mod reply_lines;
 mod sources;

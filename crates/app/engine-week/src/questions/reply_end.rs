@@ -4,8 +4,8 @@ use std::sync::LazyLock;
 
 use super::bank::{Phrases, words};
 use super::reply::{LABELS, number};
-use super::reply_chat::has_time;
 use super::reply_lines::Line;
+use crate::chat_marks::has_time;
 
 /// A line of this many bytes was probably broken by the mail program.
 const WRAPPED: usize = 58;

@@ -6,8 +6,8 @@ use contract::questions::Question;
 
 use super::bank::{Bank, Phrases, words};
 use super::reply::number;
-use super::reply_chat::{self, Sent, is_stamp};
 use super::reply_end::{is_farewell, is_name};
+use crate::chat_marks::{self, Sent, is_stamp};
 
 /// A line of this many dashes separates. Two start a signature.
 const RULE_MIN: usize = 3;
@@ -79,7 +79,8 @@ fn unwrapped<'a>(text: &str) -> Vec<Line<'a>> {
     let mut lines = Vec::new();
     // what the next line takes over from those before it
     let mut state = Line::default();
-    for ((raw, whole), header) in raw.iter().zip(&shown).zip(reply_chat::headers(&shown)) {
+    let headers = chat_marks::headers(&shown, |line| number(line, false).is_some());
+    for ((raw, whole), header) in raw.iter().zip(&shown).zip(headers) {
         if let Some(header) = header {
             state.message += 1;
             state.turn += usize::from(header.sender != state.sender);

@@ -3,8 +3,6 @@
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 
-use super::reply::number;
-
 /// Bytes of a sender's name, or of a time stamp.
 const STAMP_MAX: usize = 45;
 /// A date and a time have at least this many.
@@ -15,7 +13,7 @@ const FOLLOW_UP_MINUTES: u32 = 10;
 const STAMP_DAYS_MAX: usize = 28;
 
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Header<'a> {
+pub(crate) struct Header<'a> {
     pub sender: &'a str,
     pub stamp: &'a str,
     /// The rest of the line.
@@ -25,7 +23,7 @@ pub(super) struct Header<'a> {
 }
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct Sent {
+pub(crate) struct Sent {
     /// The stamp without its hour and minute.
     day: String,
     minute: u32,
@@ -45,12 +43,12 @@ impl Sent {
     }
 }
 
-pub(super) fn has_time(text: &str) -> bool {
+pub(crate) fn has_time(text: &str) -> bool {
     text.as_bytes().windows(3).any(|three| matches!(three, [b'0'..=b'9', b':', b'0'..=b'9']))
 }
 
 /// A time of day with or without a date, and nothing else.
-pub(super) fn is_stamp(text: &str) -> bool {
+pub(crate) fn is_stamp(text: &str) -> bool {
     text.len() <= STAMP_MAX && has_time(text) && text.matches(char::is_alphabetic).count() <= 7
 }
 
@@ -82,13 +80,13 @@ fn header(line: &str) -> Option<Header<'_>> {
 }
 
 /// Each line's header. A doubtful form counts only if the text begins with it, or if it heads the first answer.
-pub(super) fn headers(lines: &[String]) -> Vec<Option<Header<'_>>> {
+pub(crate) fn headers(lines: &[String], is_answer: impl Fn(&str) -> bool) -> Vec<Option<Header<'_>>> {
     let found: Vec<_> = lines.iter().map(|line| header(line.trim())).collect();
     let written = || lines.iter().zip(&found).filter(|(line, _)| !line.trim().is_empty());
     let mut before = None;
     let mut first_answer = None;
     for (line, header) in written() {
-        if number(header.map_or(line.as_str(), |header| header.text).trim(), false).is_some() {
+        if is_answer(header.map_or(line.as_str(), |header| header.text).trim()) {
             first_answer = header.or(before);
             break;
         }
