@@ -26,7 +26,7 @@ from-colleague = A colleague
 remove = Remove the wish “{ $wish }”
 removed = Wish removed.
 # $reason (String)
-declined = Not changed: { $reason }
+declined = Not done: { $reason }
 offered = A new version is ready
 compare = Compare
 old = Now
@@ -34,6 +34,7 @@ new-version = New version
 stays-scheduled = The old version stays scheduled until you accept.
 replaces-edit = This post was edited after you asked. Accepting replaces that edit.
 becomes-draft = The new version failed a check. If you accept it, it waits as a draft.
+remakes-reel = The new version needs a new video. If you accept it, it waits as a draft until you schedule it again.
 accept = Accept
 keep-old = Keep the old one
 accepted = The new version replaced the old one.

@@ -5,13 +5,14 @@ use testkit::model::Reply;
 use testkit::{TeamServer, picture, until};
 
 use super::Scene;
-use super::week_plan::{drafts, edit, list, next_week, schedule, set_up, stored};
+use super::week_plan::{drafts, edit, list, next_week, plan, schedule, set_up, stored};
 use crate::ada::{self, Program, ask};
 use crate::personas::add_persona;
 use crate::teams::{PATIENCE, bakery};
 
 const RYE: &str = "Dense, moist and full of seeds, and good with everything. Our seeded rye is £5.20.";
 const SHORT: &str = "Our seeded rye is £5.20.";
+const LOAF: &str = "A dark loaf on a board.";
 const PRICE: &str = "Our seeded rye costs £5.20";
 
 /// An offer with a photo, and a second post. Returns the persona and the plan's answer.
@@ -22,7 +23,7 @@ fn write_week(program: &impl Program) -> (Value, String) {
     let slot = |at: usize| brief["slots"][at]["local"].as_str().unwrap().replace('T', " ");
     let answer = json!({ "posts": [
         { "slot": slot(0), "format": "offer", "title": "Rye", "text": RYE, "hashtags": ["rye"], "support": [PRICE],
-            "photo": brief["photos"][0][0], "card": { "headline": "Seeded rye", "price": "£5.20" } },
+            "photo": brief["photos"][0][0], "alt": LOAF, "card": { "headline": "Seeded rye", "price": "£5.20" } },
         { "slot": slot(1), "format": "tip", "title": "Buns", "text": "Each cardamom bun is knotted by hand.",
             "support": ["Knotted by hand each morning"], "card": { "headline": "A bun in the making" } },
     ] });
@@ -30,7 +31,13 @@ fn write_week(program: &impl Program) -> (Value, String) {
     (persona, answer.to_string())
 }
 
-fn wish(program: &impl Program, draft: &Value, wish: Value) -> Value {
+/// The scripted model's usual context has no room for a request.
+fn connect_writer(scene: &Scene) {
+    scene.model.set_context(32_768);
+    scene.choose("tiny");
+}
+
+pub(super) fn wish(program: &impl Program, draft: &Value, wish: Value) -> Value {
     ask(program, "ask_for_change", json!({ "post": draft["post"], "wish": wish }))
 }
 
@@ -48,7 +55,7 @@ fn paste(program: &impl Program, posts: Value) -> Value {
 }
 
 /// Answers the request's first post.
-fn answer(program: &impl Program, mut post: Value) -> Value {
+pub(super) fn answer(program: &impl Program, mut post: Value) -> Value {
     post["rewrite"] = json!(labels(&request(program))[0]);
     paste(program, json!([post]))
 }
@@ -61,7 +68,7 @@ fn states(program: &impl Program) -> Vec<Value> {
     changes(program).iter().map(|change| change["state"]["kind"].clone()).collect()
 }
 
-fn accept(program: &impl Program) -> Value {
+pub(super) fn accept(program: &impl Program) -> Value {
     let change = changes(program).remove(0);
     ask(program, "accept_post_change", json!({ "change": change["id"], "seen": change["state"]["rewrite"]["seen"] }))
 }
@@ -85,7 +92,7 @@ fn card(program: &impl Program, draft: &Value) -> Value {
 #[test]
 fn a_wish_survives_a_restart_and_its_rewrite_keeps_the_rest_and_is_undone() {
     let scene = Scene::bare();
-    let (_, plan) = write_week(&scene.laptop);
+    let (_, answered) = write_week(&scene.laptop);
     let before = drafts(&scene.laptop);
     assert!(scene.ask("get_change_request", json!({})).is_null());
     wish(&scene.laptop, &before[0], json!("shorter"));
@@ -114,7 +121,7 @@ fn a_wish_survives_a_restart_and_its_rewrite_keeps_the_rest_and_is_undone() {
     assert_eq!(drafts(laptop), before);
 
     answer(laptop, json!({ "text": SHORT }));
-    assert_eq!(scene.ask("import_week_plan", json!({ "text": plan }))["added"], json!([]));
+    assert_eq!(scene.ask("import_week_plan", json!({ "text": answered }))["added"], json!([]));
     assert_eq!(caption(laptop, &before[0]), SHORT, "no plan replaces what the owner asked for");
 }
 
@@ -257,7 +264,7 @@ fn a_wish_in_a_note_is_used_up_and_is_no_instruction() {
         "posts": [{ "rewrite": label, "new_topic": true, "title": "Terrace", "text": terrace, "support": [terrace],
             "card": { "headline": "Sit outside" } }],
     });
-    scene.choose("tiny");
+    connect_writer(&scene);
     scene.model.will_say(&[&reply.to_string()]);
     let made = scene.ask("carry_out_changes", json!({}));
     let after = drafts(laptop);
@@ -274,7 +281,7 @@ fn a_connected_writer_can_be_cancelled_and_asked_again() {
     let laptop = &scene.laptop;
     write_week(laptop);
     let before = drafts(laptop);
-    scene.choose("tiny");
+    connect_writer(&scene);
     scene.model.take_requests();
     scene.model.will([Reply::Stalls("{".to_owned())]);
     let cancelled = std::thread::scope(|scope| {
@@ -305,7 +312,7 @@ fn a_clients_comment_states_no_fact_and_their_no_stays() {
     scene.ask("import_review", rejected);
     assert_eq!(changes(laptop)[0]["asked_by"], "client");
 
-    scene.choose("tiny");
+    connect_writer(&scene);
     scene.model.take_requests();
     scene.ask("carry_out_changes", json!({}));
     assert!(scene.model.take_requests().is_empty(), "only the user's own wishes spend their plan");
@@ -329,4 +336,129 @@ fn a_wish_and_its_rewrite_reach_a_colleague() {
     ben.settles();
     ada.settles();
     assert_eq!(json!([states(&ada), caption(&ada, &rye)]), json!([["done"], SHORT]));
+}
+
+#[test]
+fn a_quotation_may_span_the_items_of_the_wishs_note() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    write_week(laptop);
+    let words = "make the second one about the spelt loaf";
+    let offer = "it costs £3.80 with a free roll";
+    scene.ask("add_note", json!({ "text": format!("{words}, {offer}") }));
+    let asked = request(laptop);
+    assert!(asked.contains("`wish` (a change") && asked.contains("\"true_until\":"), "{asked}");
+    assert!(asked.contains("\nphoto: ") && asked.contains(&format!("description: {LOAF}")), "{asked}");
+    let label = labels(&asked).remove(1);
+    let reply = json!({
+        "items": [{ "words": words, "kind": "wish", "post": label }, { "words": offer, "kind": "offer" }],
+        "posts": [{ "rewrite": label, "new_topic": true, "title": "Spelt", "text": "Our spelt loaf is £3.80.",
+            "support": [format!("the spelt loaf, {offer}")], "card": { "headline": "Spelt is here" } }],
+    });
+    let done = scene.ask("import_week_plan", json!({ "text": reply.to_string() }));
+    assert_eq!(json!([states(laptop), done["doubtful"]]), json!([["done"], []]), "{:?}", drafts(laptop));
+}
+
+#[test]
+fn a_wishs_new_price_needs_no_citation_and_its_old_one_is_held() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    write_week(laptop);
+    wish(laptop, &drafts(laptop)[0], json!({ "words": "it went up to £5.60, the menu still says 5.20" }));
+    let priced = |text: &str, card: &str| {
+        let text = format!("Our seeded rye is {text}.");
+        json!({ "text": text, "card": { "headline": "Seeded rye", "price": card } })
+    };
+    for (text, card) in [("£5.20", "£5.20"), ("£5.60", "£5.20"), ("£5.90", "£5.90")] {
+        let done = answer(laptop, priced(text, card));
+        assert_eq!(list(&done["doubtful"]).len(), 1, "{text} {card}");
+        undo(laptop, &done);
+    }
+    assert_eq!(answer(laptop, priced("£5.60", "£5.60"))["doubtful"], json!([]));
+    let alt = drafts(laptop)[0]["image"]["alt"].as_str().unwrap().to_owned();
+    assert!(alt.contains("£5.60") && alt.ends_with(LOAF), "{alt}");
+}
+
+#[test]
+fn a_wish_may_take_another_posts_photo_and_says_what_it_left_undone() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    write_week(laptop);
+    let before = drafts(laptop);
+    wish(laptop, &before[1], json!({ "words": "put a photo in, and our phone number" }));
+    let asked = request(laptop);
+    let listed = asked.lines().find(|line| line.contains("in the post \"Rye\"") && line.contains(LOAF)).unwrap();
+    let number: u32 = listed.trim_start_matches("- ").split(':').next().unwrap().parse().unwrap();
+    let reason = "I have no phone number.";
+    let done = answer(laptop, json!({ "text": caption(laptop, &before[1]), "photo": number, "cannot": reason }));
+    let after = drafts(laptop);
+    assert_eq!(card(laptop, &after[1])["photo"], card(laptop, &before[0])["photo"]);
+    assert_eq!(after[0], before[0]);
+    let told = Vec::from_iter(list(&done["changes"]).iter().map(|change| change["state"].clone()));
+    let expected = [json!({ "kind": "done" }), json!({ "kind": "declined", "reason": reason })];
+    assert!(told.len() == 2 && expected.iter().all(|state| told.contains(state)), "{told:?}");
+    undo(laptop, &done);
+    assert_eq!(json!([drafts(laptop), states(laptop)]), json!([before, ["waiting"]]));
+}
+
+#[test]
+fn a_redrawn_card_keeps_the_look_of_its_post() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    write_week(laptop);
+    let card_id = || {
+        let media = drafts(laptop)[0]["image"]["media"].clone();
+        scene.ask("find_cards", json!({ "media": [media] }))[0]["card"]["id"].take()
+    };
+    let look = || scene.ask("get_card_design", json!({ "card": card_id() }))["look"].take();
+    let other = if look() == "poster" { "soft" } else { "poster" };
+    let rye = drafts(laptop).remove(0);
+    scene.ask("render_design", json!({ "card": { "card": card_id(), "post": rye["post"] }, "look": other }));
+    wish(laptop, &rye, json!({ "words": "a warmer headline please" }));
+    answer(laptop, json!({ "text": RYE, "card": { "headline": "Rye for supper", "price": "£5.20" } }));
+    let headline = card(laptop, &drafts(laptop)[0])["fields"]["headline"].take();
+    assert_eq!(json!([headline, look()]), json!(["Rye for supper", other]));
+}
+
+#[test]
+fn a_connected_writer_gets_a_failed_rewrite_back_once() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    write_week(laptop);
+    let rye = drafts(laptop).remove(0);
+    connect_writer(&scene);
+    let reply = |text: &str| json!({ "text": text, "support": [PRICE] }).to_string();
+    let wrong = "Our seeded rye is £4.10.";
+    for (second, problems) in [(SHORT, 0), (wrong, 1)] {
+        scene.model.take_requests();
+        scene.model.will_say(&[&reply(wrong), &reply(second)]);
+        let made = wish(laptop, &rye, json!("shorter"));
+        let requests = scene.model.take_requests();
+        assert!(requests.len() == 2 && String::from_utf8_lossy(&requests[1].body).contains("checked your changes"));
+        assert_eq!(caption(laptop, &rye), second);
+        assert_eq!(list(&drafts(laptop)[0]["problems"]).len(), problems);
+        undo(laptop, &made);
+    }
+}
+
+#[test]
+fn another_idea_frees_the_boards_idea_until_it_is_undone() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    set_up(laptop, &["x"]);
+    let text = json!({ "title": "Our mill", "note": "We grind our flour between old stones.", "link": "", "tags": [] });
+    let idea = scene.ask("save_idea", json!({ "text": text }))["idea"].take();
+    scene.ask("set_idea_day", json!({ "idea": idea, "day": next_week(), "time": "16:30:00" }));
+    plan(laptop);
+    let linked = || scene.ask("get_ideas", json!({}))["columns"][0]["ideas"][0]["idea"]["post"].take();
+    let mill = drafts(laptop).into_iter().find(|draft| draft["post"] == linked()).unwrap();
+    let before = caption(laptop, &mill);
+
+    wish(laptop, &mill, json!("another_idea"));
+    let vouchers = "Our gift vouchers are printed on recycled paper.";
+    let done = answer(laptop, json!({ "text": vouchers, "support": ["Printed on recycled paper"] }));
+    assert_eq!(json!([linked(), stored(laptop, &mill)["deleted"]]), json!([null, false]));
+    assert_eq!(caption(laptop, &mill), vouchers);
+    undo(laptop, &done);
+    assert_eq!(json!([linked(), caption(laptop, &mill)]), json!([mill["post"], before]));
 }

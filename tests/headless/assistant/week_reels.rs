@@ -15,8 +15,8 @@ use testkit::picture::{self, camera_jpeg};
 use testkit::services::ServiceServer;
 use testkit::until;
 
-use super::Scene;
 use super::week_plan::{drafts, edit, list, next_week, plan, schedule, set_up, stored};
+use super::{Scene, post_changes};
 use crate::ada;
 use crate::ffmpeg_gate::Gate;
 
@@ -441,4 +441,30 @@ fn an_answer_is_remembered_and_a_later_account_is_offered_the_reel() {
         json!([scene.ask("get_week_reels", json!({}))["questions"][0]["answer"], holds(&scene)]),
         json!(["no", []])
     );
+}
+
+#[test]
+#[ignore = "full suite"]
+fn a_scheduled_reel_with_a_changed_slide_is_made_again_and_keeps_its_closing_card() {
+    let scene = bakery(&["instagram"]);
+    let laptop = &scene.laptop;
+    let mut answer = answer(&brief(&scene, next_week()));
+    paste(&scene, &answer);
+    assert_eq!(rendered(&scene)["is"], "done");
+    let before = drafts(laptop).remove(0);
+    let reel = || scene.ask("get_reel", json!({ "post": before["post"] }));
+    let closing = reel()["script"]["closing"].take();
+    assert_eq!(list(&schedule(laptop, std::slice::from_ref(&before))["scheduled"]).len(), 1);
+
+    post_changes::wish(laptop, &before, json!({ "words": "the second slide should mention butter" }));
+    let post = &mut answer["posts"][0];
+    post["slides"][0]["headline"] = json!("First the buttery dough");
+    post_changes::answer(laptop, json!({ "text": post["text"], "slides": post["slides"] }));
+    post_changes::accept(laptop);
+    assert_eq!(stored(laptop, &before)["status"], "draft");
+    assert_eq!(rendered(&scene)["is"], "done");
+    let after = reel();
+    assert_eq!(lines(&after), json!([HOOK, "First the buttery dough", "Then the knot"]));
+    assert_eq!(after["script"]["closing"], closing);
+    assert_eq!(drafts(laptop)[0]["image"]["media"], after["made"]["video"]);
 }

@@ -88,6 +88,24 @@ pub async fn start_planned(
     start(call, Wish::new(render, None, &to.draft, joining)).await.map(drop)
 }
 
+/// As [`start_planned`], for a draft that a person had rewritten, and with the look and the sound of its `earlier` Reel.
+///
+/// # Errors
+/// There is no ffmpeg, or the script lacks photos.
+#[boxed::boxed]
+pub async fn start_again(
+    call: &Call,
+    post: PostId,
+    script: ReelScript,
+    joining: Vec<Target>,
+    earlier: &Reel,
+) -> Result<(), ApiError> {
+    let draft = call.engine.live_post(post).await?.draft;
+    let script = ReelScript { sound: earlier.script.sound, ..script };
+    let render = new_render(&call.engine, Some(post), earlier.persona.or(call.persona()), script)?;
+    start(call, Wish::new(render, Some(earlier.look), &draft, joining)).await.map(drop)
+}
+
 /// Starts a pending wish again, after its post's pictures were redrawn. If that fails, the post keeps them.
 #[boxed::boxed]
 pub(crate) async fn restart(call: &Call, wish: Wish) {

@@ -12,7 +12,7 @@ mod script;
 mod wishes;
 
 pub use self::adjusting::keep_through;
-pub use self::job::{cancel, finish_before_exit, resume, start_planned};
+pub use self::job::{cancel, finish_before_exit, resume, start_again, start_planned};
 pub(crate) use self::job::{remake, restart};
 pub use self::made::shown_by;
 pub(crate) use self::made::{all_shown_by, of_files};

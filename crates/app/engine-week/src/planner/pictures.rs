@@ -202,8 +202,8 @@ impl Planner {
     async fn add_card(&self, draft: &mut Draft, picture: &Picture) -> Result<CardRendered, ApiError> {
         let designs = picture.designs();
         let card = RenderCard { slides: picture.slides.clone(), ..RenderCard::default() };
-        let drawn =
-            engine_cards::add_designed_card(&self.call, draft, RenderDesign { card, look: None, designs }).await?;
+        let design = RenderDesign { card, look: picture.look, designs };
+        let drawn = engine_cards::add_designed_card(&self.call, draft, design).await?;
 
         // as for a bare photo, the writer's description comes before the library's, which may be a site's keywords
         let first = drawn.card.text.slides.first();

@@ -49,7 +49,7 @@ async fn replace_planned_draft(call: &Call, command: ReplacePlannedDraft) -> Res
     let (new, undo) = planner.put(&asked.into(), (draft, proposal)).await?;
     Findings { post: new, ..findings }.add(engine, found).await?;
     if was_reel {
-        planner.replace_reel(new).await;
+        planner.replace_reel(new, None).await;
     }
     Ok(PlannedDraftReplaced { post: new, undo: undo.first().copied().filter(|_| new == post) })
 }

@@ -194,7 +194,7 @@ impl Entry {
     }
 
     /// Those of the account that has the most, in order. A Reel stands for those that it replaced.
-    fn images(&self) -> &[Image] {
+    pub(super) fn images(&self) -> &[Image] {
         let draft = &self.post.draft;
         let contents = draft.targets.iter().filter_map(|target| target.variant.as_ref()).chain([&draft.base]);
         let most = contents.filter_map(|content| content.parts.first()).max_by_key(|part| part.images.len());

@@ -194,6 +194,7 @@ impl Week {
             let details = [
                 page.map(|at| format!("on S{}", at + 1)),
                 photo.page.is_empty().then(|| "the owner's own".to_owned()),
+                (!photo.shown_in.is_empty()).then(|| format!("in the post \"{}\"", shortened(&photo.shown_in, most))),
                 has_alt.then(|| format!("description: {}", shortened(&photo.alt, most))),
                 shows_context.then(|| format!("beside it: {}", shortened(&photo.context, most))),
             ];

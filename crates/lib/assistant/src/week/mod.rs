@@ -174,13 +174,16 @@ pub struct Photo {
     pub context: String,
     /// That page's URL.
     pub page: String,
+    /// The title of the planned post that shows it. May be empty.
+    pub shown_in: String,
 }
 
 impl Photo {
     /// Its number follows from the file, so that a plan needs no record of its brief.
     pub fn new(media: MediaId, alt: String) -> Self {
         let hash = media.to_string().bytes().fold(0_u32, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()));
-        Self { media, number: 1_000 + hash % 9_000, alt, context: String::new(), page: String::new() }
+        let number = 1_000 + hash % 9_000;
+        Self { media, number, alt, context: String::new(), page: String::new(), shown_in: String::new() }
     }
 }
 

@@ -19,12 +19,16 @@ use crate::words::{shortened, visible};
 const INSTRUCTION_MAX: usize = 400;
 const BETWEEN_NOTES: &str = "\n\n";
 
+/// Stands in a request's list of kinds for [`WISH_KIND`], if a post is planned.
+const OTHER_KIND: &str = "<other kind>";
+const WISH_KIND: &str = "`wish` (a change to a planned post), ";
+
 const REQUEST: &str = "\
 The owner typed each note below into a box labelled \"Anything new?\". Each says on which day it was typed. Split it into items, one \
 for each separate thing that it says, and give them as `items`, before `posts`. For each item give:
 - `note`: its note's id, which starts with N.
 - `words`: the owner's words for it, copied exactly and in one piece, without chat stamps or senders' names.
-- `kind`: `closure` (closed, or other hours), `offer`, `event`, `news` (anything else for customers), `review` (a customer's words) \
+- `kind`: `closure` (closed, or other hours), `offer`, `event`, `news` (anything else for customers), <other kind>`review` (a customer's words) \
 or `instruction` (meant for you, never to be published).
 - `from` and `until`: its first and last day, as YYYY-MM-DD. Leave out one that the note doesn't give or imply. An instruction \
 without `until` holds from now on, and its \"this week\" lasts until the last slot.
@@ -43,7 +47,7 @@ that customers need to know a post in good time, with its note's id as `source` 
 
 const SHORT_REQUEST: &str = "\
 Split each note into `items`, one per separate thing, before `posts`. Each has `note` (its id), `words` (copied exactly), `kind` \
-(closure, offer, event, news, review, or instruction: meant for you, so follow it and never publish it), `from` and `until` \
+(closure, offer, event, news, <other kind>review, or instruction: meant for you, so follow it and never publish it), `from` and `until` \
 (YYYY-MM-DD, if given or implied), `closed` (each day shut; a run is \"2030-03-18/2030-03-22\") or `weekly` ([\"MO\"]). If the days \
 are ambiguous or contradict the material, add `ask` (a question) and up to three `choices` of days. An instruction may have \
 `posts_per_week` or `languages` ([{\"code\": \"es\", \"name\": \"the owner's word\"}]). A post may quote an item in \
@@ -189,6 +193,7 @@ impl Week {
             Form::Full => REQUEST,
             Form::Short => SHORT_REQUEST,
         };
+        let request = request.replace(OTHER_KIND, if self.planned.is_empty() { "" } else { WISH_KIND });
         let extra =
             Vec::from_iter(self.extra_slots.iter().map(|local| local.strftime("%Y-%m-%d %H:%M (%A)").to_string()));
         let request = if extra.is_empty() {

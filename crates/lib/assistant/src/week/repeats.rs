@@ -110,9 +110,11 @@ impl Week {
         earlier.is_own() || (2 * shared > theirs.len() && !is_other_subject)
     }
 
-    /// Whether a post is about its photo, and neither its title nor its text retells its quotations.
+    /// Whether a post is about its photo, and neither its title nor its text retells its quotations. Any post may name the
+    /// business and its region.
     fn has_own_subject(&self, post: &Post, topic: &Topic) -> bool {
-        let retold = self.keywords(&post.text).intersection(&self.keywords(&topic.source.text)).count();
+        let quoted = &self.keywords(&topic.source.text) - &self.keywords(&self.own_names());
+        let retold = self.keywords(&post.text).intersection(&quoted).count();
         post.photo.is_some() && self.subject(topic).is_empty() && retold < RETOLD_FROM
     }
 

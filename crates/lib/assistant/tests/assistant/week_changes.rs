@@ -25,6 +25,21 @@ fn a_stated_amount_needs_no_sign_but_the_same_figures() {
     }
 }
 
+#[test]
+fn a_wish_brings_only_its_new_names_and_values() {
+    let stated = Stated {
+        wished: vec!["write Gordon Wharf in full, drop the £4.10, say £7 and don't call it vegan".to_owned()],
+        before: "Rye for £4.10 at Old Gord. Wharf".to_owned(),
+        ..Stated::default()
+    };
+    for words in ["Old Gordon Wharf", "£7"] {
+        assert!(stated.knows(words), "{words}");
+    }
+    for words in ["Old Gordon Quay", "£4.10", "£10", "vegan"] {
+        assert!(!stated.knows(words), "{words}");
+    }
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { cases: 256, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 

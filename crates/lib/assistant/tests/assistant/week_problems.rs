@@ -178,6 +178,16 @@ fn only_a_post_on_the_same_quotations_is_a_repeat() {
 }
 
 #[test]
+fn photo_posts_that_quote_only_the_businesss_name_are_no_repeats() {
+    let name = "Quay Bakery, Tidewell";
+    let mut week = week("en", name);
+    week.posted.push((week.today, topic(name)));
+    let text = "There is a hammock behind the counter of Quay Bakery in Tidewell.";
+    let hammock = post(&json!({ "text": text, "support": [name], "photo": 1234 }));
+    assert_eq!(week.repeat(&hammock, &topic(name), week.today), None);
+}
+
+#[test]
 fn a_problem_stays_while_any_text_has_its_words() {
     let found = problems("en", "Our fudge is soft.", json!({ "text": "Our nut-free fudge is £2." }));
     let left = |texts: &[&str]| found.iter().filter(|problem| stands(problem, texts, false)).count();

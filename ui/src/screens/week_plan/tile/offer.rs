@@ -1,13 +1,14 @@
 //! A rewrite that replaces its post only when a person accepts it, beside the post as it is.
 
 use contract::post_changes::{AcceptPostChange, DropPostChange, OfferedRewrite};
+use contract::reels::GetReel;
 use contract::week_plan::{NetworkVersion, PlannedDraftView};
 use domain::id::DocumentId;
 use domain::post::Image;
 use yew::prelude::*;
 
 use super::checked::versions;
-use crate::backend::use_action;
+use crate::backend::{use_action, use_query_if};
 use crate::components::facts::contradictions;
 use crate::components::{Button, Dialog, Look, Notice, NoticeTone, Picture};
 use crate::frame::context::use_frame;
@@ -68,6 +69,9 @@ pub fn Offer(props: &Props) -> Html {
             });
         }
     };
+    let reel = use_query_if(rewrite.is_scheduled.then(|| GetReel { post: Some(draft.post), media: Vec::new() }));
+    let video = reel.data.as_deref().and_then(|view| view.made.as_ref()?.video);
+    let remakes_reel = video.is_some_and(|video| rewrite.images.iter().all(|image| image.media != video));
     let has_failed = !rewrite.problems.is_empty() || !rewrite.contradictions.is_empty();
     let footer = html! {
         <>
@@ -80,6 +84,7 @@ pub fn Offer(props: &Props) -> Html {
             <div class="stack">
                 if rewrite.is_scheduled { <p>{ t.stays_scheduled() }</p> }
                 if rewrite.replaces_edit { <Notice tone={NoticeTone::Warn}>{ t.replaces_edit() }</Notice> }
+                if remakes_reel { <Notice tone={NoticeTone::Warn}>{ t.remakes_reel() }</Notice> }
                 if has_failed {
                     <Notice tone={NoticeTone::Warn}>
                         <p>{ t.becomes_draft() }</p>

@@ -57,7 +57,8 @@ pub fn unsettled(changes: &[PostChange]) -> BTreeSet<PostId> {
     changes.iter().filter(is_open).filter(|one| one.asked_by != AskedBy::Client).map(|one| one.post).collect()
 }
 
-/// A post's wishes that need a person or a writer, with a shared rewrite once. If there are none, the last one that was done.
+/// A post's wishes that need a person or a writer, with a shared rewrite once. Unless another rewrite is to come, the last one
+/// that was done goes first.
 pub fn lines_of(changes: &[PostChange], post: PostId) -> Vec<&PostChange> {
     let own = changes.iter().filter(|change| change.post == post);
     let (mut done, open): (Vec<_>, Vec<_>) = own.partition(|change| change.state == ChangeState::Done);
@@ -68,8 +69,8 @@ pub fn lines_of(changes: &[PostChange], post: PostId) -> Vec<&PostChange> {
             lines.push(change);
         }
     }
-    if lines.is_empty() {
-        lines.extend(done.pop());
+    if lines.iter().all(|line| matches!(line.state, ChangeState::Declined { .. })) {
+        lines.splice(0..0, done.pop());
     }
     lines
 }
@@ -113,6 +114,13 @@ mod tests {
             contradictions: Vec::new(),
         };
         ChangeState::Offered { rewrite: Box::new(rewrite) }
+    }
+
+    #[test]
+    fn what_was_left_undone_follows_what_was_done() {
+        let rest = ChangeState::Declined { reason: "Which number?".to_owned() };
+        let changes = [change(1, Wish::Shorter, rest), change(1, Wish::Shorter, ChangeState::Done)];
+        assert_eq!(lines_of(&changes, post(1)), [&changes[1], &changes[0]]);
     }
 
     #[test]

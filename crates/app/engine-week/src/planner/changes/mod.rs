@@ -6,13 +6,14 @@ mod rewrite;
 mod store;
 pub(super) mod wishes;
 
-use assistant::week::changes::Wanted;
+use assistant::week::changes::{Wanted, follow_up};
 use contract::models::ModelFault;
 use contract::post_changes::{
     AcceptPostChange, AskForChange, AskedBy, CarryOutChanges, ChangeState, ChangesMade, DropPostChange,
     ListPostChanges, OfferedRewrite, PostChange, Wish,
 };
 use contract::program::Saved;
+use contract::week_brief::WeekImported;
 use contract::{ApiError, Origin, Tag};
 use domain::Reject;
 use domain::document::Body as _;
@@ -23,15 +24,18 @@ use domain::id::{DocumentId, PersonaId};
 use domain::job::{DAY_S, plus};
 use engine_assistant::ai::conversation::has_capable_model;
 use engine_assistant::ai::jobs::Job;
+use engine_assistant::ai::model::Model;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
 
-use self::request::{Notes, Request};
+use self::request::{Notes, Request, label_single_post};
 pub(super) use self::store::take;
 use self::wishes::{Stored, Wished};
 use super::import::import_answer;
+use super::news_import::store_items;
 use super::runs::Run;
+use super::steps::{self, Answer};
 use super::stored::{self, Entry};
 use super::{Planner, persona_of};
 
@@ -103,11 +107,11 @@ async fn carry_out(
 ) -> Result<(), ApiError> {
     let Some(request) = Request::gather(call, persona, wanted, notes).await? else { return Ok(()) };
     let mut asked = request.wishes.clone();
-    match job.run(request.ask(call, persona)).await {
+    match corrected_answer(call, persona, request, job, made).await {
         Ok(mut answer) => {
             let imported = import_answer(call, persona, &[], &mut answer, None).await?;
             asked.extend(imported.changes.iter().map(|change| change.id));
-            made.items = imported.items;
+            made.items.extend(imported.items);
             made.undo.splice(0..0, imported.undo);
         }
         Err(error) => made.stopped = Some(error),
@@ -119,6 +123,39 @@ async fn carry_out(
     Ok(())
 }
 
+/// The writer's answer, after one follow-up for the rewrites that failed a check. It stores only the items, which the checks need.
+#[boxed::boxed]
+async fn corrected_answer(
+    call: &Call,
+    persona: PersonaId,
+    request: Request,
+    job: &Job<'_>,
+    made: &mut ChangesMade,
+) -> Result<Answer, ApiError> {
+    let engine = &*call.engine;
+    let model = job.run(Box::pin(Model::open(engine, Some(persona)))).await?;
+    let (mut answer, mut conversation) = job.run(request.ask(call, persona, &model)).await?;
+    let mut stored = WeekImported::default();
+    let run = Run::of(engine, persona);
+    let choosing = run.choosing.lock().await;
+    store_items(call, persona, &answer.plan.items, &mut stored).await?;
+    drop(choosing);
+    made.items = stored.items;
+    made.undo.splice(0..0, stored.undo);
+
+    let failed = store::failures(call, persona, &answer).await?;
+    // without a second answer, the first is held with its warnings
+    if let Some(request) = follow_up(&failed)
+        && let Ok(Some(text)) = job.run(conversation.follow_up(request)).await
+        && let Ok(mut later) = steps::parse(engine, persona, text, &model.name).await
+    {
+        let labels = Vec::from_iter(failed.into_iter().map(|(label, _)| label));
+        label_single_post(&mut later.plan, labels.first().filter(|_| labels.len() == 1).cloned());
+        answer.plan.correct(&labels, &later.plan.rewrites);
+    }
+    Ok(answer)
+}
+
 impl Planner {
     /// The connected writer's rewrite for a wish that isn't stored. `None` if there is no capable writer, or it fails.
     #[boxed::boxed]
@@ -127,9 +164,10 @@ impl Planner {
             return Ok(None);
         }
         let mut case = request::case(&self.call.engine, entry, &[]).await?;
-        case.wishes.push(Wanted { wish, is_clients: false });
-        let request = self.change_request(&[entry], vec![case.clone()]).await?;
-        let Ok(answer) = request.ask(&self.call, entry.persona).await else { return Ok(None) };
+        case.wishes.push(Wanted { wish, is_clients: false, note: String::new() });
+        let request = self.change_request(&[entry], vec![case.clone()], false).await?;
+        let Ok(model) = Box::pin(Model::open(&self.call.engine, Some(entry.persona))).await else { return Ok(None) };
+        let Ok((answer, _)) = request.ask(&self.call, entry.persona, &model).await else { return Ok(None) };
         let answered = answer.plan.rewrites.iter().find(|one| one.label.is_of(entry.post.id));
         let Some(answered) = answered else { return Ok(None) };
         self.design_rewrite(entry, &case, answered, &answer.writer).await

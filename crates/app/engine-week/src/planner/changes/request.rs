@@ -1,13 +1,14 @@
 //! `get_change_request`, and the same request for the connected writer.
 
-use assistant::week::changes::{Answered, CODE_END, Case, Outcome, Shown, Wanted};
+use assistant::week::changes::{Answered, CODE_END, Case, Label, Outcome, Shown, Wanted};
 use assistant::week::looks::{self, Reels};
-use assistant::week::{Photo, Source, Week};
+use assistant::week::{Photo, Plan, Source, Week};
 use contract::ApiError;
 use contract::models::ModelFault;
 use contract::post_changes::{ChangeRequest, GetChangeRequest};
-use domain::document::post_wish::Asker;
-use domain::id::{DocumentId, MediaId, PersonaId};
+use domain::document::owner_note::OwnerNote;
+use domain::document::post_wish::{Asker, Wish};
+use domain::id::{DocumentId, PersonaId};
 use domain::post::Content;
 use engine_assistant::ai::conversation::Conversation;
 use engine_assistant::ai::model::{Model, is_local_only};
@@ -22,7 +23,7 @@ use crate::planner::capable::count;
 use crate::planner::news_import::unread_notes;
 use crate::planner::steps::{self, Answer};
 use crate::planner::stored::Entry;
-use crate::planner::{Planner, persona_of, slots};
+use crate::planner::{Planner, persona_of, reel, slots};
 
 /// What a contact sheet holds.
 const PHOTOS_MAX: usize = 24;
@@ -93,7 +94,7 @@ impl Request {
         let days = slots::week(engine, None)?;
         let planner = Planner::new(call, Some(persona), &[], days.start).await?;
         let entries = Vec::from_iter(posts.iter().map(|one| &one.entry));
-        let mut request = planner.change_request(&entries, cases).await?;
+        let mut request = planner.change_request(&entries, cases, has_notes).await?;
         request.wishes = posts.iter().flat_map(|one| &one.wishes).map(|wish| wish.id).collect();
         if has_notes {
             let week = &mut request.week;
@@ -107,12 +108,16 @@ impl Request {
         Ok(Some(request))
     }
 
-    /// The connected writer's answer. It stores nothing, so it may be dropped.
+    /// The connected writer's answer, and the conversation for a follow-up. It stores nothing, so it may be dropped.
     #[boxed::boxed]
-    pub(super) async fn ask(self, call: &Call, persona: PersonaId) -> Result<Answer, ApiError> {
+    pub(super) async fn ask<'a>(
+        self,
+        call: &'a Call,
+        persona: PersonaId,
+        model: &'a Model,
+    ) -> Result<(Answer, Conversation<'a>), ApiError> {
         let engine = &*call.engine;
         let Self { week, cases, .. } = self;
-        let model = Box::pin(Model::open(engine, Some(persona))).await?;
         let for_notes = if week.notes.is_empty() { 0 } else { POSTS_FOR_NOTES };
         let asked = cases.iter().filter(|case| !case.wishes.is_empty()).count();
         let only = cases.first().filter(|_| asked == 1 && for_notes == 0).map(|case| case.planned.label.clone());
@@ -120,38 +125,58 @@ impl Request {
         let sheet = engine_cards::contact_sheet(call, numbers(&week)).await?;
         let text = blocking(move || week.change_request(&cases)).await?;
         let tokens = POST_TOKENS.saturating_mul(count(asked + for_notes + 1));
-        let prepared = Conversation::prepare(engine, &model, text, tokens).await?;
+        let prepared = Conversation::prepare(engine, model, text, tokens).await?;
         let mut conversation = prepared.map_err(|_| ModelFault::ContextFull)?;
         let text = conversation.first_answer(sheet).await?.ok_or(ModelFault::ContextFull)?;
 
         let mut answer =
             steps::parse(engine, persona, text, &model.name).await.map_err(|_| ModelFault::FailedChecks)?;
         answer.plan.code = Some(code);
-        // a single post needs no label
-        if let Some(label) = only.filter(|_| answer.plan.rewrites.is_empty() && answer.plan.posts.len() == 1)
-            && let Some(post) = answer.plan.posts.pop()
-        {
-            let outcome = Outcome::Rewritten { post: Box::new(post), has_new_topic: false, drops_photo: false };
-            answer.plan.rewrites.push(Answered { label, outcome });
-        }
-        Ok(answer)
+        label_single_post(&mut answer.plan, only);
+        Ok((answer, conversation))
+    }
+}
+
+/// If `only` one post was asked for, its rewrite needs no label.
+pub(super) fn label_single_post(plan: &mut Plan, only: Option<Label>) {
+    if let Some(label) = only.filter(|_| plan.rewrites.is_empty() && plan.posts.len() == 1)
+        && let Some(post) = plan.posts.pop().map(Box::new)
+    {
+        let outcome = Outcome::Rewritten { post, has_new_topic: false, drops_photo: false, left_undone: None };
+        plan.rewrites.push(Answered { label, outcome });
     }
 }
 
 impl Planner {
-    /// The `cases` are those of the `entries`. It has no notes.
+    /// The `cases` are those of the `entries`. The caller adds the notes, if it `has_notes`.
     #[boxed::boxed]
-    pub(super) async fn change_request(&self, entries: &[&Entry], cases: Vec<Case>) -> Result<Request, ApiError> {
-        let mut week = self.week_of_changes(entries).await?.for_writer();
+    pub(super) async fn change_request(
+        &self,
+        entries: &[&Entry],
+        cases: Vec<Case>,
+        has_notes: bool,
+    ) -> Result<Request, ApiError> {
+        let engine = &*self.call.engine;
+        let gathered = self.week_of_changes(entries).await?;
+        let known = gathered.week.photos.clone();
+        let mut week = gathered.for_writer();
         let mut photos = Vec::new();
         for case in cases.iter().filter(|case| !case.wishes.is_empty()) {
-            add_photos(&mut photos, case.shown.photos());
+            add_photos(&mut photos, photos_of(&case.shown, &case.planned.title, &known));
         }
-        for offered in std::mem::take(&mut week.photos) {
-            if photos.iter().all(|photo| photo.media != offered.media) {
-                photos.push(offered);
+        let own = photos.len();
+
+        // only somebody's own words can ask for a photo that another post has
+        let has_words = cases.iter().flat_map(|case| &case.wishes).any(|one| matches!(one.wish, Wish::Words(_)));
+        if has_notes || has_words {
+            for entry in wishes::coming(engine, self.history.iter().cloned()) {
+                let shown = shown(engine, &entry).await?;
+                add_photos(&mut photos, photos_of(&shown, &entry.post.draft.shown_title(), &known));
             }
         }
+        let for_unused = week.photos.len().min(PHOTOS_MAX.saturating_sub(own) / 2);
+        photos.truncate(PHOTOS_MAX - for_unused);
+        add_photos(&mut photos, std::mem::take(&mut week.photos));
         photos.truncate(PHOTOS_MAX);
         week.photos = photos;
         Ok(Request { week, cases, wishes: Vec::new() })
@@ -175,31 +200,54 @@ impl Planner {
             let written = self.call.engine.time_zone().to_datetime(entry.planned_at).date();
             week.sources.extend(entry.own_words().or(idea).map(|topic| Source::new(topic, written, (None, None))));
             // so that another idea is none that it has had
-            week.used.extend(entry.planned.proposals.iter().map(|earlier| earlier.topic.clone()));
+            for earlier in &entry.planned.proposals {
+                if !week.used.contains(&earlier.topic) {
+                    week.used.push(earlier.topic.clone());
+                }
+            }
         }
         Ok(gathered)
     }
 }
 
+/// Those that a post with this `title` shows, with what is `known` about them.
+pub(super) fn photos_of(shown: &Shown, title: &str, known: &[Photo]) -> Vec<Photo> {
+    let described = |media| {
+        let found = known.iter().find(|photo| photo.media == media).cloned();
+        let mut photo = found.unwrap_or_else(|| Photo::new(media, String::new()));
+        if shown.photo == Some(media) && !shown.alt.is_empty() {
+            photo.alt.clone_from(&shown.alt);
+        }
+        title.clone_into(&mut photo.shown_in);
+        photo
+    };
+    shown.photos().map(described).collect()
+}
+
 /// Adds those that aren't among the `photos`.
-pub(super) fn add_photos(photos: &mut Vec<Photo>, shown: impl Iterator<Item = MediaId>) {
-    for media in shown {
-        if photos.iter().all(|photo| photo.media != media) {
-            photos.push(Photo::new(media, String::new()));
+pub(super) fn add_photos(photos: &mut Vec<Photo>, more: Vec<Photo>) {
+    for one in more {
+        if photos.iter().all(|photo| photo.media != one.media) {
+            photos.push(one);
         }
     }
 }
 
 #[boxed::boxed]
 pub(super) async fn case(engine: &Engine, entry: &Entry, wishes: &[Stored]) -> Result<Case, ApiError> {
-    let wanted = |stored: &Stored| {
-        let is_clients = matches!(stored.body.asker, Some(Asker::Client { .. }));
-        Some(Wanted { wish: stored.body.wish.clone()?, is_clients })
-    };
+    let mut wanted = Vec::new();
+    for Stored { body, .. } in wishes {
+        let note = match body.note {
+            Some(note) => engine.document::<OwnerNote>(note).await?.map(|note| note.text.text).unwrap_or_default(),
+            None => String::new(),
+        };
+        let is_clients = matches!(body.asker, Some(Asker::Client { .. }));
+        wanted.extend(body.wish.clone().map(|wish| Wanted { wish, is_clients, note }));
+    }
     Ok(Case {
         planned: wishes::planned(entry, wishes.iter().map(|wish| wish.id)),
         shown: shown(engine, entry).await?,
-        wishes: wishes.iter().filter_map(wanted).collect(),
+        wishes: wanted,
     })
 }
 
@@ -217,6 +265,14 @@ async fn shown(engine: &Engine, entry: &Entry) -> Result<Shown, ApiError> {
         }
         (None, None) => None,
     };
+    let alt = entry.images().first().map_or("", |image| image.alt.as_str());
+    let alt = match slides.first() {
+        Some(slide) => engine_cards::described_alt_text(slide, "").ok().and_then(|words| alt.strip_prefix(&words)),
+        None => Some(alt),
+    };
+    // without ffmpeg, a Reel is still its slides
+    let has_closing_card = slides.last().is_some_and(|slide| slide.template == "carousel_last");
+    let is_reel = slides.len() > 1 && (has_closing_card || reel::is_reel(engine, entry).await?);
     let variants = draft.targets.iter().filter_map(|target| target.variant.as_ref());
     let contents = Vec::from_iter(std::iter::once(&draft.base).chain(variants));
     // a carousel's thread repeats its slides
@@ -229,6 +285,8 @@ async fn shown(engine: &Engine, entry: &Entry) -> Result<Shown, ApiError> {
         texts: contents.iter().map(text).collect(),
         support: entry.proposal.topic.source.text.clone(),
         photo,
+        alt: alt.unwrap_or_default().to_owned(),
+        is_reel,
         poll: poll.map(|(.., choices)| choices.texts().to_vec()).unwrap_or_default(),
         slides,
     })

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use assistant::week::changes::{Answered, Case, Completed, Stated};
+use assistant::week::changes::{Answered, Case, Completed, Outcome, Stated};
 use assistant::week::findings;
 use assistant::week::looks::{Picture, Remarks};
 use contract::ApiError;
@@ -15,13 +15,14 @@ use domain::document::planned_draft::{Format, Proposal, Topic};
 use domain::document::post_wish::Rewrite;
 use domain::hash::ContentHash;
 use domain::id::MediaId;
+use domain::image_cards::Slide;
 use domain::looks::Design;
 use domain::post::{Content, Draft, Image, Target};
 use domain::shown;
 use engine_assistant::facts::fact_conflicts_on;
 use engine_core::engine::Engine;
 
-use super::request::add_photos;
+use super::request::{add_photos, photos_of};
 use crate::planner::slots::Place;
 use crate::planner::steps::{self, CheckedPlan, Placed};
 use crate::planner::stored::Entry;
@@ -32,8 +33,47 @@ pub(super) fn hash_of_version(version: &str) -> ContentHash {
     ContentHash::of_request(version.as_bytes())
 }
 
+/// A rewrite that isn't drawn yet.
+pub(super) struct CheckedRewrite {
+    completed: Completed,
+    /// It has this one post.
+    plan: CheckedPlan,
+    /// The words of the problems that the owner's statements have settled.
+    settled: Vec<String>,
+}
+
+impl CheckedRewrite {
+    pub(super) fn problems(self) -> Vec<Problem> {
+        self.plan.placed.into_iter().flat_map(|one| one.checked.problems).collect()
+    }
+}
+
 impl Planner {
-    /// It stores no post. `None` if the writer declined. The planner is for the post's accounts and time.
+    /// `None` if the writer declined. The planner is for the post's accounts and time.
+    #[boxed::boxed]
+    pub(super) async fn check_rewrite(
+        &self,
+        entry: &Entry,
+        case: &Case,
+        outcome: &Outcome,
+    ) -> Result<Option<CheckedRewrite>, ApiError> {
+        let mut week = self.week_of_changes(&[entry]).await?.week;
+        add_photos(&mut week.photos, photos_of(&case.shown, &case.planned.title, &[]));
+        let Some(completed) = case.complete(&week, outcome, stated(entry, case)) else { return Ok(None) };
+        let old = &entry.proposal;
+        let repeats = old.problems.iter().any(|problem| matches!(problem, Problem::TooSimilar { .. }));
+        week.posted.retain(|(_, topic)| !completed.keeps_topic || (repeats && *topic != old.topic));
+
+        // without its draft, because a wish may change even the owner's own words
+        let place = Place { entry: None, ..entry.clone().into() };
+        let posts = vec![(place, completed.post.clone())];
+        let mut plan = steps::check(Arc::new(week), Remarks::default(), posts).await?;
+        let Placed { checked, .. } = plan.placed.first_mut().ok_or(Reject::NotFound)?;
+        let settled = case.settle(&completed, checked);
+        Ok(Some(CheckedRewrite { completed, plan, settled }))
+    }
+
+    /// As [`Self::check_rewrite`], and then draws it. It stores no post.
     #[boxed::boxed]
     pub(super) async fn design_rewrite(
         &self,
@@ -43,20 +83,10 @@ impl Planner {
         writer: &str,
     ) -> Result<Option<Rewrite>, ApiError> {
         let engine = &*self.call.engine;
-        let mut week = self.week_of_changes(&[entry]).await?.week;
-        add_photos(&mut week.photos, case.shown.photos());
-        let Some(completed) = case.complete(&week, &answered.outcome, stated(entry, case)) else { return Ok(None) };
+        let Some(rewrite) = self.check_rewrite(entry, case, &answered.outcome).await? else { return Ok(None) };
+        let CheckedRewrite { completed, plan: CheckedPlan { week, remarks, mut placed, .. }, settled } = rewrite;
         let old = &entry.proposal;
-        let repeats = old.problems.iter().any(|problem| matches!(problem, Problem::TooSimilar { .. }));
-        week.posted.retain(|(_, topic)| !completed.keeps_topic || (repeats && *topic != old.topic));
-
-        // without its draft, because a wish may change even the owner's own words
-        let place = Place { entry: None, ..entry.clone().into() };
-        let posts = vec![(place, completed.post.clone())];
-        let CheckedPlan { week, remarks, mut placed, .. } =
-            steps::check(Arc::new(week), Remarks::default(), posts).await?;
         let Placed { checked, .. } = placed.first_mut().ok_or(Reject::NotFound)?;
-        let settled = case.settle(&completed, checked);
         if completed.keeps_topic {
             keep_topic(&mut checked.topic, entry, case);
         }
@@ -65,9 +95,7 @@ impl Planner {
         let mut picture = Picture::default();
         if !completed.keeps_pictures {
             picture = self.pictures_by_writer(&week, &remarks, &placed).await?.pop().unwrap_or_default();
-            if completed.keeps_topic {
-                keep_design(engine, entry, &mut picture).await?;
-            }
+            keep_design(engine, entry, completed.keeps_topic, &mut picture).await?;
         }
         let one = placed.first().ok_or(Reject::NotFound)?;
         let composed = self.compose(&week, one, &picture, writer).await?;
@@ -100,9 +128,9 @@ fn stated(entry: &Entry, case: &Case) -> Stated {
     };
     let caption = case.shown.texts.first().filter(|_| entry.is_edited());
     Stated {
-        cited: Vec::new(),
         confirmed: entry.findings().filter_map(confirmed).collect(),
         edit: caption.map(|caption| (caption.clone(), entry.proposal.text.clone())),
+        ..Stated::default()
     }
 }
 
@@ -125,8 +153,8 @@ async fn stated_against_facts(
     let statements = shown::statements(draft, &engine.file_texts(&draft.images()).await?);
     let mut found = fact_conflicts_on(engine, entry.persona, &statements, entry.time.local.date()).await?;
     // an edit or an earlier confirmation doesn't outrank a fact that has changed since
-    let wished = Stated { cited: stated.cited.clone(), ..Stated::default() };
-    found.retain(|one| wished.has(&one.found));
+    let wished = Stated { confirmed: Vec::new(), edit: None, ..stated.clone() };
+    found.retain(|one| wished.knows(&one.found));
     Ok(found.into_iter().map(|one| Finding::Confirmed { words: one.found, against: Some(one.expected) }).collect())
 }
 
@@ -142,11 +170,16 @@ fn keep_topic(topic: &mut Topic, entry: &Entry, case: &Case) {
     }
 }
 
-/// Gives a redrawn card the old one's background, and each photo that stays its layout and crop.
+/// Gives a redrawn card the old one's look. With the topic it keeps its background, and each photo that stays its layout and crop.
 #[boxed::boxed]
-async fn keep_design(engine: &Engine, entry: &Entry, picture: &mut Picture) -> Result<(), ApiError> {
+async fn keep_design(engine: &Engine, entry: &Entry, keeps_topic: bool, picture: &mut Picture) -> Result<(), ApiError> {
     let files = entry.pictures().into_iter().collect();
     let Some(found) = engine_cards::cards_shown_by(engine, &files).await?.into_iter().next() else { return Ok(()) };
+    let stored = engine.document::<CardDesign>(CardDesign::id_of(found.card.id)).await?;
+    picture.look = stored.as_ref().map(|stored| stored.text.look);
+    if !keeps_topic {
+        return Ok(());
+    }
     let old = &found.card.text.slides;
     for (slide, before) in picture.slides.iter_mut().zip(old).filter(|(slide, before)| slide.photo == before.photo) {
         slide.focus = before.focus;
@@ -155,8 +188,11 @@ async fn keep_design(engine: &Engine, entry: &Entry, picture: &mut Picture) -> R
             slide.template.clone_from(&before.template);
         }
     }
-    let stored = engine.document::<CardDesign>(CardDesign::id_of(found.card.id)).await?;
     let Some(design) = stored.and_then(|stored| stored.text.designs.into_iter().next()) else { return Ok(()) };
+    let headline = |slides: &[Slide]| slides.first().and_then(|slide| slide.fields.get("headline")).cloned();
+    if headline(&picture.slides) == headline(old) {
+        picture.design.stress.clone_from(&design.stress);
+    }
     if picture.slides.first().map(|slide| slide.photo) == old.first().map(|slide| slide.photo) {
         picture.design = Design { stress: std::mem::take(&mut picture.design.stress), ..design };
     } else {
@@ -195,7 +231,7 @@ async fn merged(
     };
     let mut draft = Draft { base: content(&old.base, &new.base), targets: Vec::new(), ..old.clone() };
     for Target { account, variant } in &old.targets {
-        // an account that takes only videos leaves with its Reel
+        // an account that takes only videos leaves with its Reel, and joins again with the next one
         let after = new.content_for(*account).or(completed.keeps_pictures.then_some(&new.base));
         let Some(after) = after else { continue };
         let variant = Some(content(variant.as_ref().unwrap_or(&old.base), after)).filter(|own| *own != draft.base);

@@ -3,20 +3,22 @@
 use assistant::week::changes::{Answered, Label, Outcome, version_of};
 use assistant::week::notes;
 use contract::ApiError;
+use contract::assistant::Problem;
 use contract::many::ChangePosts;
 use contract::week_brief::WeekImported;
 use contract::week_plan::PlannedDraftView;
 use domain::document::chosen_picture::ChosenPicture;
 use domain::document::planned_draft::{PlannedDraft, Proposal};
-use domain::document::post_wish::{Rewrite, State};
-use domain::id::{DocumentId, PersonaId};
+use domain::document::post_wish::{PostWish, Rewrite, State};
+use domain::id::{DocumentId, IdeaId, PersonaId, PostId};
 use domain::mutation::PostsChange;
-use domain::{Mutation, Reject};
+use domain::{Key, Mutation, Record, Reject};
 use engine_core::dispatch::Call;
 use engine_core::engine::Engine;
+use engine_core::errors::storage;
 
 use super::request::case;
-use super::rewrite::hash_of_version;
+use super::rewrite::{CheckedRewrite, hash_of_version};
 use super::wishes::{self, Stored, Wished};
 use crate::planner::commands::views;
 use crate::planner::findings::Findings;
@@ -45,7 +47,7 @@ pub(in crate::planner) async fn take(
         match post.filter(|_| !waiting.is_empty()) {
             Some(Wished { entry, .. }) => {
                 take_one(call, entry, &waiting, answered, &answer.writer, result).await?;
-                answered_wishes.extend(waiting.iter().map(|wish| wish.id));
+                answered_wishes.extend(waiting.iter().map(|wish| wish.id).flat_map(|id| [id, id_of_rest(id)]));
             }
             None if !settled.is_empty() => result.unchanged += 1,
             None => result.notes.push(engine.texts().week_plan.answer_not_asked().to_owned()),
@@ -54,6 +56,34 @@ pub(in crate::planner) async fn take(
     result.notes.dedup();
     result.changes = super::listed(engine, persona, &|wish: DocumentId| answered_wishes.contains(&wish)).await?;
     Ok(())
+}
+
+/// The answer's rewrites that fail a check. Its items are stored.
+#[boxed::boxed]
+pub(super) async fn failures(
+    call: &Call,
+    persona: PersonaId,
+    answer: &Answer,
+) -> Result<Vec<(Label, Vec<Problem>)>, ApiError> {
+    let engine = &*call.engine;
+    let mut failed = Vec::new();
+    for Wished { entry, mut wishes } in wishes::all(engine, persona).await? {
+        let Some(answered) = answer.plan.rewrites.iter().find(|one| one.label.is_of(entry.post.id)) else { continue };
+        wishes.retain(|wish| wish.is_waiting() && is_answered(wish, &answered.label, &answer.plan.items));
+        if wishes.is_empty() {
+            continue;
+        }
+        let planner = Planner::new(call, Some(persona), &entry.accounts(), entry.time.at).await?;
+        let case = case(engine, &entry, &wishes).await?;
+        let problems = planner.check_rewrite(&entry, &case, &answered.outcome).await?.map(CheckedRewrite::problems);
+        failed.extend(problems.filter(|all| !all.is_empty()).map(|problems| (answered.label.clone(), problems)));
+    }
+    Ok(failed)
+}
+
+/// The part of a wish that its rewrite leaves undone is a declined wish of its own.
+fn id_of_rest(wish: DocumentId) -> DocumentId {
+    DocumentId::of("post_wish/rest", wish.uuid())
 }
 
 /// A wish that the same answer read in a note didn't exist when the label was made.
@@ -78,6 +108,10 @@ async fn take_one(
 ) -> Result<(), ApiError> {
     let engine = &*call.engine;
     let post = asked.post.id;
+    let left_undone = match &answered.outcome {
+        Outcome::Rewritten { left_undone, .. } => left_undone.as_ref(),
+        Outcome::Cannot { .. } => None,
+    };
     let state = if let Outcome::Cannot { reason } = &answered.outcome {
         State::Declined { reason: reason.clone() }
     } else {
@@ -86,7 +120,10 @@ async fn take_one(
         let rewrite = planner.design_rewrite(asked, &case, answered, writer).await?.ok_or(Reject::NotFound)?;
         // drawing has taken a while
         let Some(entry) = stored::find(engine, post).await?.and_then(wishes::changeable) else { return Ok(()) };
-        if entry.is_open() && entry.post.draft == asked.post.draft && !replaces_edit(&entry, &rewrite) {
+        let is_same = rewrite.draft.base == asked.post.draft.base;
+        if let Some(reason) = left_undone.filter(|_| is_same) {
+            State::Declined { reason: reason.clone() }
+        } else if entry.is_open() && entry.post.draft == asked.post.draft && !replaces_edit(&entry, &rewrite) {
             let is_doubtful = is_held(&view(engine, &entry, &rewrite).await?);
             result.undo.splice(0..0, apply(call, &entry, &rewrite).await?);
             result.added.push(post);
@@ -98,6 +135,10 @@ async fn take_one(
     };
     for wish in wishes {
         result.undo.splice(0..0, wish.set(engine, state.clone()).await?);
+    }
+    if let Some((reason, wish)) = left_undone.zip(wishes.last()).filter(|_| !matches!(state, State::Declined { .. })) {
+        let rest = PostWish { state: State::Declined { reason: reason.clone() }, note: None, ..wish.body.clone() };
+        result.undo.splice(0..0, wishes::save(engine, id_of_rest(wish.id), &rest).await?);
     }
     Ok(())
 }
@@ -116,15 +157,17 @@ fn is_held(view: &PlannedDraftView) -> bool {
     !(view.problems.is_empty() && view.contradictions.is_empty())
 }
 
-/// Replaces the post. A scheduled one is signed off again if it was, and becomes a draft if the rewrite failed a check.
-/// Returns the undo, newest first.
+/// Replaces the post. A scheduled one is signed off again if it was, and becomes a draft if the rewrite failed a check
+/// or needs a new video. Returns the undo, newest first.
 #[boxed::boxed]
 pub(super) async fn apply(call: &Call, entry: &Entry, rewrite: &Rewrite) -> Result<Vec<u64>, ApiError> {
     let engine = &*call.engine;
     let post = entry.post.id;
     let mut undo = Vec::new();
     let is_scheduled = entry.post.schedule.is_some();
-    let is_stopped = is_scheduled && is_held(&view(engine, entry, rewrite).await?);
+    let video = entry.reel.as_ref().and_then(|reel| reel.video);
+    let needs_video = video.is_some_and(|video| !rewrite.draft.images().contains(&video));
+    let is_stopped = is_scheduled && (needs_video || is_held(&view(engine, entry, rewrite).await?));
     let mut read = entry.post.version;
     if is_stopped {
         undo.extend(call.run(ChangePosts { posts: vec![post], change: PostsChange::Unschedule }).await?.undo);
@@ -132,6 +175,11 @@ pub(super) async fn apply(call: &Call, entry: &Entry, rewrite: &Rewrite) -> Resu
     }
     let was_reel = reel::is_reel(engine, entry).await?;
     engine_cards::reel::cancel(engine, post).await?;
+    let left_idea = entry.proposal.topic.idea.filter(|idea| Some(*idea) != rewrite.proposal.topic.idea);
+    if let Some(idea) = left_idea.filter(|_| is_stopped || !is_scheduled) {
+        undo.splice(0..0, release_idea(engine, idea, post).await?);
+        read = engine.live_post(post).await?.version;
+    }
 
     // the checks come first, so that nobody sees the new words without them
     let mut planned = PlannedDraft { kept: false, when: Some(entry.when()), ..entry.planned.clone() };
@@ -146,9 +194,27 @@ pub(super) async fn apply(call: &Call, entry: &Entry, rewrite: &Rewrite) -> Resu
     if is_scheduled && !is_stopped && entry.post.is_signed() {
         undo.splice(0..0, sign_off(engine, entry, &rewrite.proposal).await?);
     } else if was_reel && (is_stopped || !is_scheduled) {
-        Planner::new(call, Some(entry.persona), &[], entry.time.at).await?.replace_reel(post).await;
+        let planner = Planner::new(call, Some(entry.persona), &[], entry.time.at).await?;
+        planner.replace_reel(post, entry.reel.as_ref()).await;
     }
     Ok(undo)
+}
+
+/// Frees the idea for another post. The rules do that only as they delete its draft, so that is restored. Returns the undo, newest
+/// first.
+#[boxed::boxed]
+async fn release_idea(engine: &Engine, idea: IdeaId, post: PostId) -> Result<Vec<u64>, ApiError> {
+    let record = engine.store.record(Key::Idea(idea)).await.map_err(storage)?;
+    if !matches!(record, Some(Record::Idea(stored)) if !stored.deleted && stored.post == Some(post)) {
+        return Ok(Vec::new());
+    }
+    let restore = Mutation::RestorePost { post, as_draft: false, keys: engine.fresh_keys(1)? };
+    let released = match engine.mutate(Mutation::UndraftIdea { idea, post }).await {
+        // a member may be allowed to edit a post, but not to delete it
+        Err(error) if error.reject.is_some() => return Ok(Vec::new()),
+        released => released?.undo(),
+    };
+    Ok(engine.mutate(restore).await?.undo().into_iter().chain(released).collect())
 }
 
 /// If the rules refuse, the post waits for a sign-off like any edited one.

@@ -113,10 +113,10 @@ impl Planner {
         }
     }
 
-    /// For a draft that replaces one with a Reel.
+    /// For a draft that replaces one with a Reel. It gets the look and the sound of an `earlier` one.
     #[boxed::boxed]
-    pub(super) async fn replace_reel(&self, post: PostId) {
-        log_failure(self.make_reel(post).await);
+    pub(super) async fn replace_reel(&self, post: PostId, earlier: Option<&Reel>) {
+        log_failure(self.make_reel(post, earlier).await);
     }
 
     async fn make_first_reel(&self, start: Timestamp, post: PostId) -> Result<(), ApiError> {
@@ -127,11 +127,11 @@ impl Planner {
         if !self.has_only_video_accounts() && has_reel(engine, &in_week).await? {
             return Ok(());
         }
-        self.make_reel(post).await
+        self.make_reel(post, None).await
     }
 
     #[boxed::boxed]
-    async fn make_reel(&self, post: PostId) -> Result<(), ApiError> {
+    async fn make_reel(&self, post: PostId, earlier: Option<&Reel>) -> Result<(), ApiError> {
         let engine = &*self.call.engine;
         let entry = stored::open(engine, post).await?;
         let script = script_for(engine, &entry.post.draft).await?;
@@ -142,7 +142,11 @@ impl Planner {
         let absent = self.video_accounts.iter().filter(|account| !entry.accounts().contains(&account.id));
         let content = |account| content_for(&entry.post.draft, &script, account, &known, &self.choices);
         let targets = absent.map(|account| Target { account: account.id, variant: Some(content(account)) }).collect();
-        match reel::start_planned(&self.call, post, script, targets).await {
+        let started = match earlier {
+            Some(earlier) => reel::start_again(&self.call, post, script, targets, earlier).await,
+            None => reel::start_planned(&self.call, post, script, targets).await,
+        };
+        match started {
             Err(error) if error.code == Code::ProgramMissing => questions::note_missing_ffmpeg(engine, post).await,
             started => started,
         }

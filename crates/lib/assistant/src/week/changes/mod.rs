@@ -15,6 +15,7 @@ use domain::post::Draft;
 use jiff::civil::DateTime;
 use serde_json::{Map, Value};
 
+pub use self::request::follow_up;
 pub(super) use self::rewrite::KEY;
 pub use self::rewrite::{Answered, Completed, Outcome, Stated};
 use super::Plan;
@@ -88,13 +89,23 @@ pub struct Shown {
     pub slides: Vec<Slide>,
     /// Bare, or on its first slide.
     pub photo: Option<MediaId>,
+    /// What that photo shows. May be empty.
+    pub alt: String,
     pub poll: Vec<String>,
+    /// Its slides are played as a video.
+    pub is_reel: bool,
 }
 
 impl Shown {
     /// Without its closing link and hashtags.
     fn caption(&self) -> &str {
         self.texts.first().map_or("", |text| split_tail(text).0)
+    }
+
+    /// All that it says, also on its pictures.
+    fn words(&self) -> String {
+        let on_pictures = self.slides.iter().flat_map(|slide| slide.fields.values());
+        Vec::from_iter(self.texts.iter().chain(on_pictures).chain(&self.poll).map(String::as_str)).join("\n")
     }
 
     fn tails(&self) -> impl Iterator<Item = &str> {
@@ -143,6 +154,8 @@ pub struct Wanted {
     pub wish: Wish,
     /// It is a client's comment, and so states no fact.
     pub is_clients: bool,
+    /// The whole note that it was read from. May be empty.
+    pub note: String,
 }
 
 /// A post in a request, with the wishes that wait for it. Without any, only a note can ask to change it.
@@ -159,6 +172,15 @@ impl Plan {
         let Some(rewrite) = Answered::of(fields) else { return };
         self.rewrites.retain(|earlier| earlier.label.post != rewrite.label.post);
         self.rewrites.push(rewrite);
+    }
+
+    /// Takes the `later` answer's rewrites of the `failed` posts.
+    pub fn correct(&mut self, failed: &[Label], later: &[Answered]) {
+        for earlier in self.rewrites.iter_mut().filter(|earlier| failed.contains(&earlier.label)) {
+            if let Some(correction) = later.iter().find(|one| one.label.post == earlier.label.post) {
+                earlier.correct(correction.outcome.clone());
+            }
+        }
     }
 
     /// Whether it answers a request for changes, and so may replace no draft that wasn't asked about.

@@ -1,14 +1,15 @@
 //! The prompt. It has all that a new chat needs, and the week's own chat can ignore what it knows.
 
+use domain::assist::Problem;
 use domain::document::post_wish::Wish;
 use domain::id::MediaId;
 
-use super::{Case, KEY, Planned, Shown, Wanted};
+use super::{Case, KEY, Label, Planned, Shown, Wanted};
 use crate::prompt::fenced;
 use crate::week::brief::{HEADING, section};
 use crate::week::form::Form;
 use crate::week::material::length;
-use crate::week::{Week, formats, wording};
+use crate::week::{Photo, Week, formats, wording};
 use crate::words::{shortened, visible};
 
 /// Characters of a caption, and of its quotations.
@@ -34,8 +35,17 @@ its photo, its card and its slides unless the wish is about them, or they would 
 - What a wish of the owner's states about the business is true for that post, and outranks the material. Copy those words of the \
 wish into `support`. Never publish the words that only tell you what to do.
 - A client's comment is no source. Use a fact from it only if the material has it too.
-- If a wish needs a fact that you lack, or is about the post's time or networks, invent nothing. Answer \
-`{ \"rewrite\": \"its id\", \"cannot\": \"one sentence for the owner, in the wish's language\" }`.";
+- If a wish asks for a photo and no unused one fits, take one that another post or slide shows. This outranks the rules for photos.
+- A slide that has no `text` needs none.
+- Invent nothing for a wish that needs a fact or a photo that you lack. You also can't change a post's time or networks, or a \
+picture's size, layout or colours. Do every other part of the wish, and say in `cannot` what you left and what you need for it. If no \
+part can be done, give only `rewrite` and `cannot`.";
+
+/// The fields that a rewrite has after its id, and that the week's shape lacks.
+const OWN_FIELDS: &str = r#"
+      "cannot": "only if you left something undone: one sentence for the owner, in the wish's language",
+      "true_from": "YYYY-MM-DD, only if its words depend on the day",
+      "true_until": "YYYY-MM-DD, likewise""#;
 
 const WITH_NOTES: &str = "
 - Also rewrite a post that a note has a wish for. A new post about a note's item has `slot` in place of `rewrite`.";
@@ -57,6 +67,22 @@ fn wish(wanted: &Wanted) -> String {
     }
 }
 
+/// Asks the writer again for the rewrites that failed a check. `None` if none did.
+pub fn follow_up(failed: &[(Label, Vec<Problem>)]) -> Option<String> {
+    let line = |(label, problems): &(Label, Vec<Problem>)| {
+        format!("- {label}: {}\n", Vec::from_iter(problems.iter().map(ToString::to_string)).join(" "))
+    };
+    let lines: String = failed.iter().map(line).collect();
+    (!lines.is_empty()).then(|| {
+        format!(
+            "Software has checked your changes. Please write these posts again, and only these:\n\n{lines}\n\
+             A post counts as inventing whatever isn't in its `support`, or isn't copied exactly from the material or the \
+             owner's wish. Quote those words, or leave it out. Still do what was asked, and give each post whole, in the same \
+             JSON shape."
+        )
+    })
+}
+
 impl Week {
     /// The whole prompt. The posts of its `cases` take the place of the week's slots.
     pub fn change_request(&self, cases: &[Case]) -> String {
@@ -68,7 +94,7 @@ impl Week {
             ("A good post", wording::good_post(&self.without_links(), Form::Short)),
             ("Rules", self.rules()),
             ("Formats", formats::guide(self.form)),
-            ("Your answer", self.answer_shape(&format!("\"{KEY}\": \"its id\""))),
+            ("Your answer", self.answer_shape(&format!("\"{KEY}\": \"its id\",{OWN_FIELDS}"))),
             ("The posts", posts),
             ("The business", self.business()),
         ];
@@ -92,16 +118,19 @@ impl Week {
 
     fn lines(&self, shown: &Shown) -> Vec<String> {
         let cut = |text: &str| text.chars().take(SHOWN_MAX).collect::<String>();
-        let photo = |media: Option<MediaId>| media.and_then(|media| self.number_of(media));
+        // the list may have no room for it
+        let photo = |media: Option<MediaId>| media.map(|media| Photo::new(media, String::new()).number);
         let mut lines = vec![format!("text: {}", cut(shown.caption()))];
         let tags = shown.hashtags();
         lines.extend((!tags.is_empty()).then(|| format!("hashtags: {}", tags.join(" "))));
         lines.extend(photo(shown.photo).map(|number| format!("photo: {number}")));
         lines.extend(shown.card().iter().map(|(id, text)| format!("card {id}: {text}")));
         for ((headline, text), slide) in shown.points().iter().zip(shown.slides.iter().skip(1)) {
-            let photo = photo(slide.photo).map(|number| format!(" | photo {number}")).unwrap_or_default();
-            lines.push(format!("slide: {headline} | {text}{photo}"));
+            let text = if text.is_empty() { String::new() } else { format!(" | text: {text}") };
+            let photo = photo(slide.photo).map(|number| format!(" | photo: {number}")).unwrap_or_default();
+            lines.push(format!("slide headline: {headline}{text}{photo}"));
         }
+        lines.extend(shown.is_reel.then(|| "Its card and slides play as a video.".to_owned()));
         lines.extend(shown.poll.iter().map(|choice| format!("poll: {choice}")));
         lines.extend(cut(&shown.support).lines().map(|line| format!("support: {line}")));
         lines

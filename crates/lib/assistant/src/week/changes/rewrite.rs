@@ -3,10 +3,12 @@
 use domain::assist::Problem;
 use domain::document::planned_draft::Topic;
 use domain::document::post_wish::{PostWish, Wish};
+use facts::values::read;
 use jiff::civil::Date;
+use meaning::Kind;
 use serde_json::{Map, Value};
 
-use super::{Case, Label, Shown};
+use super::{Case, Label, Shown, Wanted};
 use crate::items::quotes_instruction;
 use crate::week::answer::{plain, post, says_yes};
 use crate::week::findings::differing;
@@ -19,6 +21,8 @@ use crate::words::{cut, shortened};
 pub(in crate::week) const KEY: &str = "rewrite";
 /// Characters of a wish that a problem quotes.
 const QUOTED_MAX: usize = 200;
+/// More words are no name.
+const NAME_WORDS_MAX: usize = 6;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Answered {
@@ -33,6 +37,8 @@ pub enum Outcome {
         has_new_topic: bool,
         /// It has `"photo": null`, which is more than leaving the field out.
         drops_photo: bool,
+        /// The writer's sentence about the part of the wishes that it didn't do.
+        left_undone: Option<String>,
     },
     Cannot {
         reason: String,
@@ -43,20 +49,32 @@ impl Answered {
     /// `None` for the request's example, and without a text or a reason.
     pub(in crate::week) fn of(fields: &Map<String, Value>) -> Option<Self> {
         let label = Label::parse(&plain(fields.get(KEY)))?;
-        let reason = plain(fields.get("cannot"));
-        if !reason.is_empty() {
-            let reason = shortened(&reason, PostWish::REASON_MAX - 1);
-            return Some(Self { label, outcome: Outcome::Cannot { reason } });
-        }
+        let reason = Some(plain(fields.get("cannot"))).filter(|reason| !reason.is_empty());
+        let reason = reason.map(|reason| shortened(&reason, PostWish::REASON_MAX - 1));
         let mut own = fields.clone();
         own.entry("support").or_insert(Value::Null);
         own.remove("slot");
-        let outcome = Outcome::Rewritten {
-            post: Box::new(post(&own)?),
-            has_new_topic: says_yes(fields.get("new_topic")),
-            drops_photo: fields.get("photo").is_some_and(Value::is_null),
+        let outcome = match post(&own) {
+            Some(post) => Outcome::Rewritten {
+                post: Box::new(post),
+                has_new_topic: says_yes(fields.get("new_topic")),
+                drops_photo: fields.get("photo").is_some_and(Value::is_null),
+                left_undone: reason,
+            },
+            None => Outcome::Cannot { reason: reason? },
         };
         Some(Self { label, outcome })
+    }
+
+    /// A correction needn't repeat what the first answer said about the wish.
+    pub(super) fn correct(&mut self, mut later: Outcome) {
+        if let Outcome::Rewritten { has_new_topic: had_new_topic, left_undone: earlier, .. } = &mut self.outcome
+            && let Outcome::Rewritten { has_new_topic, left_undone, .. } = &mut later
+        {
+            *has_new_topic |= *had_new_topic;
+            *left_undone = left_undone.take().or(earlier.take());
+        }
+        self.outcome = later;
     }
 }
 
@@ -79,6 +97,10 @@ pub struct Stated {
     pub confirmed: Vec<String>,
     /// The texts as they edited them, and as they were proposed.
     pub edit: Option<(String, String)>,
+    /// All that they typed in their wishes, and in the notes that carry those.
+    pub wished: Vec<String>,
+    /// The post's words before the rewrite.
+    pub before: String,
 }
 
 impl Stated {
@@ -87,6 +109,43 @@ impl Stated {
         is_typed
             || self.cited.iter().chain(&self.confirmed).any(|stated| shows(stated, words) || has_amount(stated, words))
     }
+
+    /// As [`Self::has`], but a name or a value that a wish brings needs no citation. One that the post had before is only
+    /// mentioned there, and may be what the wish is meant to remove.
+    pub fn knows(&self, words: &str) -> bool {
+        let is_value = words.contains(char::is_numeric) || !read(words, None).is_empty();
+        let has_value = |wish: &String| is_value && (shows(wish, words) || has_amount(wish, words));
+        self.has(words) || (!shows(&self.before, words) && (self.wished.iter().any(has_value) || self.has_name(words)))
+    }
+
+    /// A wish may give only the part of a name that changes.
+    fn has_name(&self, words: &str) -> bool {
+        let parts = Vec::from_iter(words.split_whitespace());
+        let is_capitalised = |part: Option<&&str>| part.is_some_and(|part| part.starts_with(char::is_uppercase));
+        let is_name = parts.len() <= NAME_WORDS_MAX && is_capitalised(parts.first()) && is_capitalised(parts.last());
+        let new = Vec::from_iter(parts.into_iter().filter(|part| !shows(&self.before, part)));
+        is_name && !new.is_empty() && new.iter().all(|part| self.wished.iter().any(|wish| shows(wish, part)))
+    }
+}
+
+/// The problem, if a `wish` has the post's price and one other, and the rewrite still has only the old one.
+fn kept_price(wish: &str, before: &str, written: &str) -> Option<Problem> {
+    let price = |fact: meaning::Fact| {
+        let words = wish.get(fact.span)?;
+        let has_cents = words.rsplit_once(['.', ',']).is_some_and(|(_, cents)| cents.len() == 2);
+        (has_cents || fact.value.kind() == Kind::Money).then_some(words)
+    };
+    let found_in = |text: &str, price: &str| {
+        let amounts = read(text, None).into_iter().filter(|fact| fact.value.kind() == Kind::Money);
+        let mut amounts = amounts.filter_map(|fact| text.get(fact.span));
+        amounts.find(|amount| shows(price, amount) || has_amount(price, amount)).map(str::to_owned)
+    };
+    let prices = read(wish, None).into_iter().filter_map(price);
+    let (old, new): (Vec<&str>, Vec<&str>) = prices.partition(|price| found_in(before, price).is_some());
+    let ([old], [new]) = (old.as_slice(), new.as_slice()) else { return None };
+    let is_missing = found_in(written, new).is_none() && !shows(written, new) && !shows(before, new);
+    let kept = found_in(written, old).filter(|_| is_missing)?;
+    Some(Problem::Changed { from: (*new).to_owned(), to: kept })
 }
 
 /// Whether `words` are an amount that `text` has without its sign, as "the price is 6" has "£6.00".
@@ -109,9 +168,18 @@ impl Case {
         })
     }
 
+    /// The members' own words: each wish, and its note.
+    fn typed(&self) -> Vec<String> {
+        let typed = |wanted: &Wanted| match &wanted.wish {
+            Wish::Words(words) if !wanted.is_clients => vec![words.clone(), wanted.note.clone()],
+            _ => Vec::new(),
+        };
+        self.wishes.iter().flat_map(typed).collect()
+    }
+
     /// Fills in what the writer left out. `stated` is what the owner said before these wishes. `None` if the writer declined.
     pub fn complete(&self, week: &Week, outcome: &Outcome, mut stated: Stated) -> Option<Completed> {
-        let Outcome::Rewritten { post, has_new_topic, drops_photo } = outcome else { return None };
+        let Outcome::Rewritten { post, has_new_topic, drops_photo, .. } = outcome else { return None };
         let mut post = (**post).clone();
         let day: Date = self.planned.local.date();
         post.day = Some(day);
@@ -119,10 +187,12 @@ impl Case {
         let wants_idea = self.wishes.iter().any(|wanted| wanted.wish == Wish::AnotherIdea);
         let keeps_topic = !(wants_idea || (has_words && *has_new_topic));
 
-        let is_owners =
-            |quotation: &&String| self.words().any(|(words, is_clients)| !is_clients && shows(words, quotation));
+        stated.wished = self.typed();
+        stated.before = self.shown.words();
+        let is_owners = |quotation: &&String| stated.wished.iter().any(|typed| shows(typed, quotation));
         stated.cited = post.support.iter().filter(is_owners).cloned().collect();
         if !keeps_topic {
+            keep_description(week, &self.shown, &mut post);
             return Some(Completed { post, keeps_topic, keeps_pictures: false, stated });
         }
         if post.support.len() == stated.cited.len() {
@@ -136,6 +206,7 @@ impl Case {
             post.card.clear();
             post.slides.clear();
         }
+        keep_description(week, &self.shown, &mut post);
         let keeps_pictures = keep_the_rest(week, &self.shown, &mut post);
         if post.title.is_empty() {
             post.title.clone_from(&self.planned.title);
@@ -146,21 +217,25 @@ impl Case {
     /// Drops the problems about what the owner has stated, and returns their words. Adds those that only a rewrite can have.
     pub fn settle(&self, completed: &Completed, checked: &mut Checked) -> Vec<String> {
         let Completed { post, stated, .. } = completed;
-        let is_stated = |problem: &mut Problem| {
-            !matches!(problem, Problem::Banned { .. }) && words_of(problem).is_some_and(|words| stated.has(words))
+        let is_stated = |problem: &mut Problem| match &*problem {
+            Problem::Banned { .. } => false,
+            Problem::Swapped { first, .. } => stated.has(first),
+            other => words_of(other).is_some_and(|words| stated.knows(words)),
         };
         let settled = Vec::from_iter(checked.problems.extract_if(.., is_stated));
         let settled = Vec::from_iter(settled.iter().filter_map(words_of).map(str::to_owned));
 
         // the old value is still the material's, so no other check minds it
+        let is_replaced = |old: &str| !stated.knows(old) || shows(self.shown.caption(), old);
         for other in post.texts().skip(1) {
             let stale =
-                differing(&post.text, other).into_iter().filter(|(new, old)| stated.has(new) && !stated.has(old));
+                differing(&post.text, other).into_iter().filter(|(new, old)| stated.knows(new) && is_replaced(old));
             checked.problems.extend(stale.map(|(from, to)| Problem::Changed { from, to }));
         }
         let written = post.words();
         let before = self.shown.texts.join("\n");
-        for (words, _) in self.words() {
+        for (words, is_clients) in self.words() {
+            checked.problems.extend(kept_price(words, &stated.before, &written).filter(|_| !is_clients));
             let is_statement = stated.cited.iter().any(|cited| shows(words, cited));
             if !is_statement && quotes_instruction(&written, words) && !quotes_instruction(&before, words) {
                 checked.problems.push(Problem::Invented { text: cut(words, QUOTED_MAX) });
@@ -176,6 +251,13 @@ impl Case {
     }
 }
 
+/// A photo that stays keeps its description, which the writer may not be able to give.
+fn keep_description(week: &Week, shown: &Shown, post: &mut Post) {
+    if post.alt.is_empty() && post.photo.is_some() && post.photo == shown.photo.and_then(|old| week.number_of(old)) {
+        post.alt.clone_from(&shown.alt);
+    }
+}
+
 /// Gives the post the old one's hashtags, card, slides and poll where it has none. Returns whether it then shows the old pictures.
 fn keep_the_rest(week: &Week, shown: &Shown, post: &mut Post) -> bool {
     let number = |media: Option<_>| media.and_then(|media| week.number_of(media));
@@ -183,6 +265,7 @@ fn keep_the_rest(week: &Week, shown: &Shown, post: &mut Post) -> bool {
     if post.hashtags.is_empty() {
         post.hashtags = shown.hashtags();
     }
+    post.wants_reel |= shown.is_reel;
     // a card that is declined takes its slides along
     if !post.declines_card {
         if post.card.is_empty() {

@@ -69,6 +69,8 @@ pub struct Picture {
     pub slides: Vec<Slide>,
     /// That of the first slide. The others share its variation.
     pub design: Design,
+    /// By default the persona's.
+    pub look: Option<Look>,
     /// The writer's description of the first photo. May be empty.
     pub alt: String,
     /// The photos that the writer chose. `None` stands for a number that no photo has.
@@ -121,6 +123,7 @@ impl Picture {
             bare: first.filter(|_| !post.has_card_words()),
             slides,
             design: Design { stress: post.stress.clone(), ..Design::default() },
+            look: None,
             alt: if first.is_some() && first == writers { post.alt.clone() } else { String::new() },
             chosen: post.photo.into_iter().chain(of_points().flatten()).map(media).collect(),
         }
