@@ -88,6 +88,8 @@ change-delete-persona =
         [true] gelöscht
        *[false] „{ $subject }“ gelöscht
     }
+change-ask-for-change = Änderung gewünscht
+change-update-wish = Änderungswunsch aktualisiert
 change-set-grace = Nachfrist eines Kontos geändert
 change-remove-account = ein Konto entfernt
 change-create-post =

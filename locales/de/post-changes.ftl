@@ -39,6 +39,11 @@ posts-changed =
         [one] { $count } Beitrag geändert.
        *[other] { $count } Beiträge geändert.
     }
+and-removed =
+    { $count ->
+        [one] { $done } { $count } Entwurf entfernt, weil Sie weniger Beiträge möchten.
+       *[other] { $done } { $count } Entwürfe entfernt, weil Sie weniger Beiträge möchten.
+    }
 message-read = Ihre Nachricht wurde gelesen.
 waiting =
     { $count ->

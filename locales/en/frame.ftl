@@ -98,6 +98,8 @@ change-delete-persona =
         [true] deleted
        *[false] deleted “{ $subject }”
     }
+change-ask-for-change = asked for a change
+change-update-wish = updated a requested change
 change-set-grace = changed an account’s late-send limit
 change-remove-account = removed an account
 # $subject (String), $no_subject (Boolean)

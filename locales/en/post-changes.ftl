@@ -46,6 +46,12 @@ posts-changed =
         [one] Changed { $count } post.
        *[other] Changed { $count } posts.
     }
+# $done (String), $count (Number)
+and-removed =
+    { $count ->
+        [one] { $done } Removed { $count } draft, because you want fewer posts.
+       *[other] { $done } Removed { $count } drafts, because you want fewer posts.
+    }
 message-read = Your message was read.
 # $count (Number)
 waiting =

@@ -50,6 +50,20 @@ fn checks(scene: &Scene) -> Value {
 }
 
 #[test]
+fn a_connected_writers_last_look_can_be_tried_again() {
+    let scene = Scene::bare();
+    planned(&scene);
+    let answer = answer(&scene);
+    scene.choose("relayed");
+    scene.model.will_say(&["Lovely posts!"]);
+    assert!(scene.laptop.call("take_last_look", json!({})).is_err());
+    assert_eq!(checks(&scene)["last_look"], Value::Null);
+    scene.model.will_say(&[answer["text"].as_str().unwrap()]);
+    assert_eq!(list(&scene.ask("take_last_look", json!({}))["read"]).len(), 1);
+    assert_eq!(scene.ask("list_plan_warnings", json!({}))["unread"], json!([]));
+}
+
+#[test]
 fn an_untouched_draft_is_fixed_and_one_undo_list_takes_that_back() {
     let scene = Scene::bare();
     let [wrong, right] = planned(&scene);

@@ -276,6 +276,75 @@ fn a_wish_in_a_note_is_used_up_and_is_no_instruction() {
 }
 
 #[test]
+fn fewer_posts_leave_the_draft_with_a_wish() {
+    for wished in 0..2 {
+        let scene = Scene::bare();
+        let laptop = &scene.laptop;
+        write_week(laptop);
+        let before = drafts(laptop);
+        wish(laptop, &before[wished], json!("shorter"));
+        scene.ask("set_plan_settings", json!({ "posts_per_week": 1 }));
+        assert!(drafts(laptop).contains(&before[wished]), "{wished}");
+    }
+}
+
+#[test]
+fn a_note_that_asks_for_fewer_posts_leaves_the_draft_of_its_later_wish() {
+    for (wished, is_pasted) in [(0, true), (1, true), (0, false), (1, false)] {
+        let scene = Scene::bare();
+        let laptop = &scene.laptop;
+        write_week(laptop);
+        let before = drafts(laptop);
+        let words = "make that one about the terrace";
+        scene.ask("add_note", json!({ "text": format!("1 post a week. And {words}") }));
+        let label = labels(&request(laptop)).remove(wished);
+        let terrace = "Twenty seats stand beneath an old walnut tree.";
+        let reply = json!({
+            "items": [{ "words": "1 post a week", "kind": "instruction", "posts_per_week": 1 },
+                { "words": words, "kind": "wish", "post": label }],
+            "posts": [{ "rewrite": label, "new_topic": true, "title": "Terrace", "text": terrace, "support": [terrace],
+                "card": { "headline": "Sit outside" } }],
+        });
+        let done = if is_pasted {
+            scene.ask("import_week_plan", json!({ "text": reply.to_string() }))
+        } else {
+            connect_writer(&scene);
+            scene.model.will_say(&[&reply.to_string()]);
+            scene.ask("carry_out_changes", json!({}))
+        };
+        assert_eq!(json!([done["stopped"], states(laptop)]), json!([null, ["done"]]));
+        assert_eq!(caption(laptop, &before[wished]), terrace);
+        let left = Vec::from_iter(drafts(laptop).iter().map(|draft| draft["post"].clone()));
+        let gone = Vec::from_iter(before.iter().map(|draft| &draft["post"]).filter(|post| !left.contains(post)));
+        assert_eq!(json!(done["removed"].as_array().cloned().unwrap_or_default()), json!(gone));
+        assert_eq!(scene.ask("list_notes", json!({}))["notes"], json!([]));
+    }
+}
+
+#[test]
+fn one_undo_takes_a_whole_change_back_after_a_restart() {
+    let scene = Scene::bare();
+    write_week(&scene.laptop);
+    let before = drafts(&scene.laptop);
+    connect_writer(&scene);
+    scene.model.will_say(&[&json!({ "text": SHORT, "support": [PRICE] }).to_string()]);
+    let made = wish(&scene.laptop, &before[0], json!("shorter"));
+    let scene = scene.restarted();
+    let laptop = &scene.laptop;
+    let newest = |way: &str| scene.ask("list_changes", json!({}))[way][0].take();
+    let number = changes(laptop)[0]["undo"].take();
+    assert_eq!(made["undo"], json!([number]));
+    assert_eq!(json!([newest("undo")["undo"], newest("undo")["kind"]]), json!([number, "edit_post"]));
+
+    scene.ask("undo", json!({ "undo": number }));
+    assert_eq!(json!([drafts(laptop), states(laptop)]), json!([before, []]));
+    scene.ask("undo", json!({ "undo": newest("redo")["undo"] }));
+    assert_eq!(json!([caption(laptop, &before[0]), states(laptop)]), json!([SHORT, ["done"]]));
+    scene.ask("undo", json!({ "undo": changes(laptop)[0]["undo"] }));
+    assert_eq!(drafts(laptop), before);
+}
+
+#[test]
 fn a_connected_writer_can_be_cancelled_and_asked_again() {
     let scene = Scene::bare();
     let laptop = &scene.laptop;

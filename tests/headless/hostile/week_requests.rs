@@ -109,6 +109,7 @@ pub(super) fn all() -> Vec<(&'static str, Value)> {
         ("fix_plan_warning", json!({ "post": NOBODY, "words": "£1", "fix": "£2" })),
         ("get_last_look", json!({ "persona": NOBODY })),
         ("get_second_reading", json!({ "persona": NOBODY })),
+        ("take_last_look", json!({ "persona": NOBODY })),
         ("import_second_reading", json!({ "persona": NOBODY, "text": "T" })),
         ("keep_planned_draft", json!({ "post": NOBODY, "kept": true })),
         ("move_planned_draft", json!({ "post": NOBODY, "when": { "local": "2030-01-07T09:00:00", "zone": "UTC" } })),

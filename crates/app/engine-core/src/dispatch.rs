@@ -2,6 +2,7 @@
 
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use contract::{Access, ApiError, Changed, Code, Command, Event, Origin};
 use domain::people::Persona;
@@ -47,8 +48,10 @@ impl Call {
         Box::pin(self.guard(C::NAME, C::ACCESS, self.handle(command)))
     }
 
-    /// Awaits a handler; a panic in it becomes an error reply, and what it changed is announced.
+    /// Awaits a handler; a panic in it becomes an error reply, and what it changed is announced, also if it then failed.
     pub async fn guard<T>(&self, name: &str, access: Access, running: Answer<'_, T>) -> Result<T, ApiError> {
+        let last_mutation = || self.engine.last_seen.load(Ordering::Relaxed);
+        let before = last_mutation();
         let reply = AssertUnwindSafe(running).catch_unwind().await.unwrap_or_else(|panic| {
             let what = panic.downcast_ref::<&str>().copied().or(panic.downcast_ref::<String>().map(String::as_str));
             tracing::error!(command = name, panic = what.unwrap_or("unknown"), "a command panicked");
@@ -56,16 +59,17 @@ impl Call {
                 Code::Internal,
                 "Something went wrong in Sendoff. Nothing was lost. Try again; if that does not help, restart Sendoff.",
             ))
-        })?;
+        });
         if let Access::Writes(tags) = access
             && !tags.is_empty()
+            && (reply.is_ok() || last_mutation() != before)
         {
             self.host.announce(Event::Changed(Changed {
                 tags: tags.to_vec(),
                 origin: Origin::Call { caller: self.caller },
             }));
         }
-        Ok(reply)
+        reply
     }
 }
 

@@ -2,7 +2,7 @@
 
 pub mod audiences;
 pub mod campaigns;
-mod changes;
+pub mod changes;
 mod comments;
 mod contacts;
 pub mod dates;

@@ -112,4 +112,8 @@ pub enum ChangeKind {
     /// Said something about a post.
     ReviewPost,
     UpdateConversations,
+    /// A wish about a post was stored.
+    AskForChange,
+    /// A wish about a post was answered or dropped, and the post stayed as it was.
+    UpdateWish,
 }

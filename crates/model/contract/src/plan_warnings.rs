@@ -156,6 +156,14 @@ pub struct LastLookRequest {
     pub sheet: Option<String>,
 }
 
+/// Has the connected writer take the last look, and applies it like `import_second_reading`. `cancel_draft_week` cancels it.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct TakeLastLook {
+    /// May be left out if there is only one.
+    pub persona: Option<PersonaId>,
+}
+
 /// Takes the answer to `get_last_look`. Its fixes apply to untouched drafts. Other findings become warnings, with the fix on offer.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]

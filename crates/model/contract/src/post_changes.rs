@@ -52,6 +52,9 @@ pub struct ChangesMade {
     pub changes: Vec<PostChange>,
     /// The items that the writer read in the notes, as `list_notes` shows them.
     pub items: Vec<DocumentId>,
+    /// The untouched drafts that went because a note asks for fewer posts.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub removed: Vec<PostId>,
     /// Why the connected writer didn't finish: it failed, or was cancelled. Those wishes still wait.
     pub stopped: Option<ApiError>,
     /// To take it all back, pass each to `undo`, in this order.
@@ -77,6 +80,9 @@ pub struct PostChange {
     pub wish: Wish,
     pub asked_by: AskedBy,
     pub state: ChangeState,
+    /// For a change that this user made on this computer in the last hour: `undo` brings the old post back with it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub undo: Option<u64>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -163,9 +163,9 @@ macro_rules! commands {
             assistant::CancelModelJob => (), "cancel_model_job", Writes[];
             assistant::PlanWeek => assistant::WeekPlan, "plan_week", Writes[];
             assistant::AcceptPlannedPost => assistant::PlannedPostAccepted, "accept_planned_post", Writes[Posts, Jobs, Ideas];
-            week_plan::DraftWeek => week_plan::WeekDrafted, "draft_week", Writes[Queues, Posts, Documents, Ideas, Media];
+            week_plan::DraftWeek => week_plan::WeekDrafted, "draft_week", Writes[Queues, Posts, Jobs, Documents, Ideas, Media];
             week_brief::GetWeekBrief => week_brief::WeekBrief, "get_week_brief", Reads[Posts, Documents, Personas, Accounts, Queues, Ideas, Media];
-            week_brief::ImportWeekPlan => week_brief::WeekImported, "import_week_plan", Writes[Queues, Posts, Documents, Ideas, Media];
+            week_brief::ImportWeekPlan => week_brief::WeekImported, "import_week_plan", Writes[Queues, Posts, Jobs, Documents, Ideas, Media];
             week_brief::DraftPiece => week_brief::PieceDrafted, "draft_piece", Writes[Posts, Documents, Media];
             week_plan::CancelDraftWeek => (), "cancel_draft_week", Writes[];
             week_plan::ListPlannedDrafts => week_plan::PlannedDrafts, "list_planned_drafts", Reads[Posts, Documents, Personas, Accounts];
@@ -187,6 +187,7 @@ macro_rules! commands {
             plan_warnings::GetSecondReading => Option<String>, "get_second_reading", Reads[Posts, Documents, Personas, Assistant];
             plan_warnings::GetLastLook => Option<plan_warnings::LastLookRequest>, "get_last_look", Reads[Posts, Documents, Personas, Assistant];
             plan_warnings::ImportSecondReading => plan_warnings::SecondReadingImported, "import_second_reading", Writes[Documents, Posts, Media];
+            plan_warnings::TakeLastLook => plan_warnings::SecondReadingImported, "take_last_look", Writes[Documents, Posts, Media];
             week_plan::ListPlanLessons => week_plan::PlanLessons, "list_plan_lessons", Reads[Posts, Documents];
             week_plan::ForgetPlanLessons => program::Saved, "forget_plan_lessons", Writes[Documents];
             plan_feedback::ListPlanFeedback => Vec<plan_feedback::FeedbackView>, "list_plan_feedback", Reads[Posts, Documents, Metrics];

@@ -72,6 +72,9 @@ pub struct WeekImported {
     /// The items that it read in the owner's notes, as `list_notes` shows them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub items: Vec<DocumentId>,
+    /// The untouched drafts that went because a note asks for fewer posts.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub removed: Vec<PostId>,
     /// The wishes that it answered, as `list_post_changes` shows them. The posts that it rewrote are in `added`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub changes: Vec<crate::post_changes::PostChange>,

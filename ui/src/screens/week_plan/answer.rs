@@ -76,13 +76,14 @@ pub fn use_answer(persona: PersonaId, takes_pastes: bool, ondone: Callback<bool>
                 ondone.emit(result.is_ok());
                 let done = result?;
                 let is_rewrite = |post: &PostId| done.changes.iter().any(|change| change.post == *post);
+                let t = texts.post_changes;
+                let say = |said: String| toaster.done_in_steps(t.with_removed(said, &done.removed), &done.undo);
                 match done.added.len() {
+                    0 if !done.removed.is_empty() => say(t.message_read().to_owned()),
                     0 if done.unchanged > 0 => toaster.say(texts.week_plan.chat_unchanged()),
                     0 => {}
-                    changed if done.added.iter().all(is_rewrite) => {
-                        toaster.done_in_steps(texts.post_changes.posts_changed(changed), &done.undo);
-                    }
-                    added => toaster.done_in_steps(texts.week_plan.chat_added(added), &done.undo),
+                    changed if done.added.iter().all(is_rewrite) => say(t.posts_changed(changed)),
+                    added => say(texts.week_plan.chat_added(added)),
                 }
                 text.set(String::new());
                 imported.set(Some(done));

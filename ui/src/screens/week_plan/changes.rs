@@ -191,7 +191,7 @@ impl Runner {
             Request::Box { .. } => (!made.items.is_empty()).then(|| t.message_read().to_owned()),
         };
         if let Some(said) = said {
-            self.toaster.done_in_steps(said, &made.undo);
+            self.toaster.done_in_steps(t.with_removed(said, &made.removed), &made.undo);
         }
         // the engine doesn't ask a model whose context is too small, and only stores the wish
         let is_unasked = self.is_connected && made.changes.iter().any(|one| one.state == ChangeState::Waiting);

@@ -24,7 +24,7 @@ use super::reels::ReelNeeds;
 use super::scheduling::use_scheduling;
 use super::selection::{GRID, columns, use_selection};
 use super::settings::SettingsMenus;
-use super::unchecked::Unchecked;
+use super::unchecked::{MissedLastLook, Unchecked};
 use super::writing::use_writing;
 use crate::backend::{use_query, use_query_for};
 use crate::components::{
@@ -267,6 +267,7 @@ pub fn Review(props: &Props) -> Html {
                         if lacks_account && (may_edit || !has_grid) { <NoAccount onconnect={connect} /> }
                         if may_edit && has_grid { <ReelNeeds {persona} reels={reels.clone()} /> }
                         if !is_writing && !lacks_account { { refused(&scheduling.held, &reels, &acts.run.reform(|post| (post, Act::Edit)), texts, &clock) } }
+                        if may_edit && !is_writing { <MissedLastLook {persona} checks={checks.clone()} /> }
                         { grid }
                         if may_edit { { add.notice.clone() } }
                         if !is_writing { <Unchecked {persona} checks={checks.clone()} may_chat={may_edit && !lacks_account && !writer.is_local_only} /> }

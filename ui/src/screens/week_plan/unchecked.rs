@@ -1,18 +1,62 @@
-//! Says once what the checks couldn't see, and has a chat take a last look.
+//! Says once what the checks couldn't see, and has a chat or the connected writer take a last look.
 
 use std::rc::Rc;
 
 use contract::Code;
-use contract::plan_warnings::{GetLastLook, ImportSecondReading, PlanWarnings};
-use domain::id::PersonaId;
+use contract::plan_warnings::{GetLastLook, ImportSecondReading, PlanWarnings, TakeLastLook};
+use contract::post_changes::ChangeState;
+use domain::id::{PersonaId, PostId};
 use yew::prelude::*;
 
+use super::changes::use_changes;
 use super::contact_sheet::ContactSheet;
 use crate::backend::{call, use_action, use_query_if};
 use crate::components::{Button, Dialog, Icon, Look, Notice, NoticeTone, TextArea};
 use crate::frame::context::use_frame;
 
 const FIELD: &str = "reading-answer";
+
+#[derive(Properties, PartialEq)]
+pub struct MissedProps {
+    pub persona: PersonaId,
+    pub checks: Rc<PlanWarnings>,
+}
+
+/// A connected writer takes the last look unasked, so the week says above its posts if there was none.
+#[component]
+pub fn MissedLastLook(props: &MissedProps) -> Html {
+    let (texts, _, toaster) = use_frame();
+    let t = texts.plan_warnings;
+    let changes = use_changes();
+    let looking = use_action();
+    // a rewrite gets none unasked
+    let is_rewrite = |post: &PostId| changes.all.iter().any(|one| one.post == *post && one.state == ChangeState::Done);
+    if !changes.is_connected || props.checks.unread.iter().all(is_rewrite) {
+        return Html::default();
+    }
+    let persona = Some(props.persona);
+    let onclick = {
+        let looking = looking.clone();
+        Callback::from(move |_: MouseEvent| {
+            let toaster = toaster.clone();
+            looking.try_spawn(async move {
+                let done = call(TakeLastLook { persona }).await?;
+                toaster.done_in_steps(t.read(done.read.len(), done.fixed.len(), done.doubtful.len()), &done.undo);
+                Ok(())
+            });
+        })
+    };
+    let actions =
+        html! { <Button id="plan-last-look" busy={looking.is_busy()} {onclick}>{ t.take_last_look() }</Button> };
+    html! {
+        <div id="plan-no-last-look">
+            <Notice tone={NoticeTone::Warn} {actions}>
+                <p>{ t.week_unread() }</p>
+                if let Some(error) = looking.error() { <p>{ texts.error(error) }</p> }
+            </Notice>
+        </div>
+    }
+}
 
 #[derive(Properties, PartialEq)]
 pub struct Props {

@@ -79,6 +79,8 @@ impl FrameTexts {
             ChangeKind::AddEntry => self.change_add_entry(subject, no_subject),
             ChangeKind::EditEntry => self.change_edit_entry(subject, no_subject),
             ChangeKind::DeleteEntry => self.change_delete_entry(subject, no_subject),
+            ChangeKind::AskForChange => self.change_ask_for_change().to_owned(),
+            ChangeKind::UpdateWish => self.change_update_wish().to_owned(),
             ChangeKind::AddDocument => self.change_add_document(subject, no_subject),
             ChangeKind::EditDocument => self.change_edit_document(subject, no_subject),
             ChangeKind::DeleteDocument => self.change_delete_document(subject, no_subject),

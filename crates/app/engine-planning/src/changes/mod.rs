@@ -12,7 +12,7 @@ use domain::post::{Draft, Post};
 use domain::series::Ahead;
 use domain::{Key, Mutation, Record};
 use engine_core::dispatch::{Call, handler};
-use engine_core::engine::{History, Note};
+use engine_core::engine::{Engine, History, Note};
 use engine_core::errors::{internal, storage};
 use engine_inbox::undo::{undo_in_inbox, with_inbox_changes};
 use engine_media::brand_color;
@@ -32,7 +32,7 @@ const LISTED_MAX: usize = 100;
 
 #[handler]
 async fn list_changes(call: &Call, _: ListChanges) -> Result<Changes, ApiError> {
-    let Stacks { undo, redo } = stacks(call).await?;
+    let Stacks { undo, redo } = stacks(&call.engine).await?;
     let mut subjects = BTreeMap::new();
     let changes =
         Changes { undo: shown(call, undo, &mut subjects).await, redo: shown(call, redo, &mut subjects).await };
@@ -41,19 +41,38 @@ async fn list_changes(call: &Call, _: ListChanges) -> Result<Changes, ApiError> 
 
 #[handler]
 async fn undo(call: &Call, command: Undo) -> Result<(), ApiError> {
-    let stacks = stacks(call).await?;
+    let stacks = stacks(&call.engine).await?;
     if !stacks.hold(command.undo) {
         return if Box::pin(undo_in_inbox(&call.engine, command.undo)).await? { Ok(()) } else { Err(too_late()) };
     }
+    for step in stacks.steps(command.undo) {
+        undo_step(call, &stacks, step).await?;
+    }
+    Ok(())
+}
+
+/// For each record that a change of several steps has written: the number that undoes the newest such change.
+///
+/// # Errors
+/// The log can't be read.
+#[boxed::boxed]
+pub async fn grouped_undos(engine: &Engine) -> Result<BTreeMap<Key, u64>, ApiError> {
+    let stack = stacks(engine).await?.undo;
+    let newest = BTreeMap::from_iter(stack.iter().filter_map(|known| Some((known.group?, known.change.undo))));
+    Ok(stack.iter().filter_map(|known| Some((known.about?, *newest.get(&known.group?)?))).collect())
+}
+
+#[boxed::boxed]
+async fn undo_step(call: &Call, stacks: &Stacks, step: u64) -> Result<(), ApiError> {
     // the last batch of an import comes last, so an undo that is interrupted can be repeated
-    let known = stacks.undo.iter().find(|known| known.change.undo == command.undo);
-    let renaming = stacks.redo.iter().find(|known| known.change.undo == command.undo && known.is_of_persona());
+    let known = stacks.undo.iter().find(|known| known.change.undo == step);
+    let renaming = stacks.redo.iter().find(|known| known.change.undo == step && known.is_of_persona());
     for batch in known.or(renaming).map(|known| known.earlier.clone()).unwrap_or_default() {
         undo_entry(call, batch).await?;
     }
     let stack = if known.is_some() { &stacks.undo } else { &stacks.redo };
-    let others = Box::pin(edits::confirmed_with(&call.engine, stack, command.undo)).await?;
-    for entry in std::iter::once(command.undo).chain(others) {
+    let others = Box::pin(edits::confirmed_with(&call.engine, stack, step)).await?;
+    for entry in std::iter::once(step).chain(others) {
         undo_entry(call, entry).await?;
     }
     Ok(())
@@ -111,8 +130,7 @@ async fn undo_entry(call: &Call, seq: u64) -> Result<(), ApiError> {
     Ok(())
 }
 
-async fn stacks(call: &Call) -> Result<Stacks, ApiError> {
-    let engine = &call.engine;
+async fn stacks(engine: &Engine) -> Result<Stacks, ApiError> {
     let now = engine.now();
     let since = now.checked_sub(UNDO + TOLERANCE).unwrap_or(Timestamp::MIN);
     let log = engine.store.changes_of(engine.person, since).await.map_err(storage)?;
@@ -136,7 +154,7 @@ async fn draft_at(call: &Call, post: &Post, entry: u64) -> Result<Option<Draft>,
 /// The newest first, with the names of what they are about.
 async fn shown(call: &Call, changes: Vec<Known>, subjects: &mut BTreeMap<Key, String>) -> Vec<Change> {
     let mut shown = Vec::new();
-    for Known { mut change, about, .. } in changes.into_iter().rev().take(LISTED_MAX) {
+    for Known { mut change, about, .. } in without_steps(changes).into_iter().take(LISTED_MAX) {
         if let Some(key) = about {
             if let std::collections::btree_map::Entry::Vacant(unknown) = subjects.entry(key) {
                 unknown.insert(call.subject(key).await);
@@ -148,6 +166,27 @@ async fn shown(call: &Call, changes: Vec<Known>, subjects: &mut BTreeMap<Key, St
     shown
 }
 
+/// The newest first. A group is listed once, with its newest number, and named after the step that says most.
+fn without_steps(stack: Vec<Known>) -> Vec<Known> {
+    let weight = |known: &Known| match known.change.kind {
+        ChangeKind::EditPost => 2,
+        ChangeKind::AskForChange => 1,
+        _ => 0,
+    };
+    let mut listed = Vec::<Known>::new();
+    for known in stack.into_iter().rev() {
+        match known.group.and_then(|group| listed.iter_mut().find(|newer| newer.group == Some(group))) {
+            Some(newer) if weight(&known) > weight(newer) => {
+                newer.change.kind = known.change.kind;
+                newer.about = known.about;
+            }
+            Some(_) => {}
+            None => listed.push(known),
+        }
+    }
+    listed
+}
+
 /// A change, and the record that it is about.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Known {
@@ -155,6 +194,8 @@ struct Known {
     about: Option<Key>,
     /// The log entries of an import's earlier batches, or of what was renamed with a persona.
     earlier: Vec<u64>,
+    /// The steps of a group are undone and redone together.
+    group: Option<u64>,
 }
 
 impl Known {
@@ -224,6 +265,15 @@ impl Stacks {
         } else if let Some(known) = take(&mut self.redo) {
             self.undo.extend(can_be_undone.then_some(known));
         }
+    }
+
+    /// The steps of the change that `undo` belongs to, in the order to take them.
+    fn steps(&self, undo: u64) -> Vec<u64> {
+        let of = |stack: &[Known]| {
+            let group = stack.iter().find(|known| known.change.undo == undo)?.group?;
+            Some(stack.iter().rev().filter(|known| known.group == Some(group)).map(|known| known.change.undo).collect())
+        };
+        of(&self.undo).or_else(|| of(&self.redo)).unwrap_or_else(|| vec![undo])
     }
 
     fn hold(&self, undo: u64) -> bool {
@@ -299,14 +349,16 @@ fn known(entry: LoggedChange) -> Option<Known> {
         "skip" => ChangeKind::SkipPost,
         "it_is_there" => ChangeKind::MarkAsPosted,
         "dismiss_missed_stop" => ChangeKind::LeaveOnline,
-        other => match Type::of_log_name(other)?.1 {
-            Verb::Add | Verb::Restore => ChangeKind::AddDocument,
-            Verb::Edit => ChangeKind::EditDocument,
-            Verb::Delete => ChangeKind::DeleteDocument,
+        other => match Type::of_log_name(other)? {
+            (Type::PostWish, Verb::Add | Verb::Restore) => ChangeKind::AskForChange,
+            (Type::PostWish, Verb::Edit | Verb::Delete) => ChangeKind::UpdateWish,
+            (_, Verb::Add | Verb::Restore) => ChangeKind::AddDocument,
+            (_, Verb::Edit) => ChangeKind::EditDocument,
+            (_, Verb::Delete) => ChangeKind::DeleteDocument,
         },
     };
     let change = Change { undo: entry.seq, kind, subject: String::new(), count: entry.count.max(1), at: entry.at };
-    Some(Known { change, about, earlier: Vec::new() })
+    Some(Known { change, about, earlier: Vec::new(), group: entry.group })
 }
 
 #[cfg(test)]
@@ -324,6 +376,7 @@ mod tests {
             count: 0,
             inverse: Some("whatever".to_owned()),
             undoes,
+            group: None,
         }
     }
 

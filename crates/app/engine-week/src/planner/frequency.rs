@@ -9,7 +9,7 @@ use contract::queues::SaveQueue;
 use contract::week_plan::DiscardPlannedDrafts;
 use domain::document::instruction::Instruction;
 use domain::document::planned_draft::PlannedDraft;
-use domain::id::PersonaId;
+use domain::id::{PersonaId, PostId};
 use domain::people::Persona;
 use domain::queue::{Day, Queue, QueueText};
 use domain::schedule::Schedule;
@@ -17,6 +17,7 @@ use engine_core::dispatch::Call;
 use engine_core::errors::storage;
 use jiff::civil::Date;
 
+use super::changes::wishes::wished_posts;
 use super::slots::{self, Slot, VIDEO_DAYS};
 use super::stored::Entry;
 use super::{Planner, WEEK_S, reel};
@@ -96,7 +97,8 @@ impl PostingTimes {
         let after = Self::read(call, self.persona.id).await?.all();
         let week = |time: &Schedule| Some((time.at.as_second() - planner.around.as_second()).div_euclid(WEEK_S));
         let mut surplus = Vec::new();
-        for mut week in planner.weeks(week).into_values() {
+        let wished = wished_posts(&call.engine, self.persona.id).await?;
+        for mut week in planner.weeks(&wished, week).into_values() {
             // a draft at another time was moved there, or has its own day
             let is_in_queue = |entry: &&Entry| before.is_empty() || before.contains(&weekly(&entry.time));
             let (spare, placed): (Vec<&Entry>, Vec<&Entry>) = week.spare.into_iter().partition(is_in_queue);
@@ -170,12 +172,14 @@ async fn remove(call: &Call, drafts: &[&Entry], done: &mut PlanSettingsChanged) 
 #[boxed::boxed]
 pub(super) async fn limit_drafts(
     call: &Call,
+    persona: PersonaId,
     instruction: &Instruction,
     done: &mut PlanSettingsChanged,
 ) -> Result<(), ApiError> {
     let Some(count) = instruction.sets.posts_per_week.map(usize::from) else { return Ok(()) };
     let planner = planner_from_now(call).await?;
-    let weeks = planner.weeks(|time| week_of(instruction.days, instruction.written, time.local.date()));
+    let wished = wished_posts(&call.engine, persona).await?;
+    let weeks = planner.weeks(&wished, |time| week_of(instruction.days, instruction.written, time.local.date()));
     let surplus = weeks.into_values().flat_map(|week| spread(week.spare, count.saturating_sub(week.staying)).1);
     let surplus = Vec::from_iter(surplus);
     remove(call, &surplus, done).await
@@ -191,8 +195,12 @@ struct Tally<'a> {
 }
 
 impl Planner {
-    /// Its posts by the `week` of their times.
-    fn weeks<K: Ord>(&self, week: impl Fn(&Schedule) -> Option<K>) -> BTreeMap<K, Tally<'_>> {
+    /// Its posts by the `week` of their times. The `wished` ones aren't spare.
+    fn weeks<K: Ord>(
+        &self,
+        wished: &BTreeSet<PostId>,
+        week: impl Fn(&Schedule) -> Option<K>,
+    ) -> BTreeMap<K, Tally<'_>> {
         let mut weeks = BTreeMap::<K, Tally<'_>>::new();
         let timed = self.posts.iter().filter_map(|post| post.schedule.as_ref());
         for key in timed.filter_map(&week) {
@@ -202,7 +210,7 @@ impl Planner {
             let Some(key) = week(&entry.time) else { continue };
             let tally = weeks.entry(key).or_default();
             let topic = &entry.proposal.topic;
-            if entry.is_untouched() && !topic.is_own() && topic.item.is_none() {
+            if entry.is_untouched() && !wished.contains(&entry.post.id) && !topic.is_own() && topic.item.is_none() {
                 tally.spare.push(entry);
             } else {
                 tally.staying += 1;
@@ -232,7 +240,7 @@ impl Planner {
                 None => kept.push(slot),
             }
         }
-        let weeks = self.weeks(|time| week(time.local.date()));
+        let weeks = self.weeks(&BTreeSet::new(), |time| week(time.local.date()));
         for (key @ (.., count), slots) in limited {
             let taken = weeks.get(&key).map_or(0, |tally| tally.staying + tally.spare.len());
             kept.extend(spread(slots, count.saturating_sub(taken)).0);

@@ -5,7 +5,8 @@ use assistant::week::last_look::{Finished, LastLook};
 use contract::ApiError;
 use contract::models::ModelFault;
 use contract::plan_warnings::{
-    GetLastLook, GetSecondReading, ImportSecondReading, LastLookRequest, PlanWarning, SecondReadingImported, Why,
+    GetLastLook, GetSecondReading, ImportSecondReading, LastLookRequest, PlanWarning, SecondReadingImported,
+    TakeLastLook, Why,
 };
 use domain::document::draft_checks::Finding;
 use domain::id::{MediaId, PersonaId, PostId};
@@ -20,6 +21,7 @@ use engine_core::errors::bad_field;
 
 use super::doubts::Doubts;
 use super::findings::Findings;
+use super::runs::Run;
 use super::stored::{self, Entry};
 use super::{Planner, brief, persona_of, photos};
 
@@ -47,6 +49,24 @@ async fn import_second_reading(call: &Call, command: ImportSecondReading) -> Res
     let imported = import(&call.for_persona(Some(persona)).await?, persona, command.text).await?;
     if imported.read.is_empty() {
         return Err(bad_field("text", "This isn’t an answer about these drafts. Get the request again."));
+    }
+    Ok(imported)
+}
+
+#[handler]
+async fn take_last_look(call: &Call, command: TakeLastLook) -> Result<SecondReadingImported, ApiError> {
+    let persona = persona_of(call, command.persona).await?;
+    let call = &call.for_persona(Some(persona)).await?;
+    if !stored::listed(&call.engine, Some(persona)).await?.iter().any(Entry::is_unread) {
+        return Ok(SecondReadingImported::default());
+    }
+    let run = Run::of(&call.engine, persona);
+    let cancellation = run.cancellation();
+    let model = cancellation.run(Box::pin(Model::open(&call.engine, Some(persona)))).await?;
+    let answer = cancellation.run(ask(call, persona, &model)).await?.ok_or(ModelFault::ContextFull)?;
+    let imported = import(call, persona, answer).await?;
+    if imported.read.is_empty() {
+        return Err(ModelFault::FailedChecks.into());
     }
     Ok(imported)
 }

@@ -2,6 +2,8 @@
 //!
 //! Only an unread note gets items, and their ids follow from it. So an answer changes no item, and a repeat adds none.
 
+use std::ops::Range;
+
 use assistant::items::{self, ReadItem, ReadNote};
 use assistant::news::Reading;
 use assistant::week::Source;
@@ -13,7 +15,7 @@ use domain::document::news::News;
 use domain::document::owner_note::OwnerNote;
 use domain::document::post_wish::{Asker, PostWish, Wish};
 use domain::document::{Body, Change, Typed, Write};
-use domain::id::{DocumentId, PersonaId};
+use domain::id::{DocumentId, PersonaId, PostId};
 use domain::{Key, Mutation, Record};
 use engine_assistant::facts::news::Item;
 use engine_core::blocking::blocking;
@@ -82,19 +84,61 @@ pub(super) async fn store_items(
     // a wish about no post stays among its note's open words
     let has_post =
         |item: &&Answered| item.post.as_ref().is_none_or(|label| posts.iter().any(|post| label.is_of(*post)));
+    let mut read_notes = Vec::new();
     for note in notes {
         let reader = Reader::new(call, persona, &note.text.text).await?;
         let asked = for_writer(&note);
         let given = Vec::from_iter(answered.iter().filter(has_post).cloned());
         let read = blocking(move || items::read(&asked, &given, Some(&reader.language), &reader.business)).await?;
         if let Some(read) = read {
-            stored.sources.extend(store_note(call, persona, &note, read, result).await?);
+            store_wishes(engine, persona, &note, &read, &posts, result).await?;
+            read_notes.push((note, read));
         }
+    }
+    // after all wishes, so that an instruction for fewer posts leaves their drafts
+    for (note, read) in read_notes {
+        stored.sources.extend(store_note(call, persona, &note, read, result).await?);
     }
     Ok(stored)
 }
 
-/// The note is marked last, and each step before that is safe to repeat.
+fn item_id(kind: &str, note: &Typed<OwnerNote>, place: &Range<usize>) -> DocumentId {
+    DocumentId::of(&format!("{kind}/{}-{}", place.start, place.end), note.id.uuid())
+}
+
+fn item_text(note: &Typed<OwnerNote>, place: &Range<usize>) -> String {
+    without_chat_marks(note.text.text.get(place.clone()).unwrap_or_default())
+}
+
+#[boxed::boxed]
+async fn store_wishes(
+    engine: &Engine,
+    persona: PersonaId,
+    note: &Typed<OwnerNote>,
+    read: &ReadNote,
+    posts: &[PostId],
+    result: &mut WeekImported,
+) -> Result<(), ApiError> {
+    for (place, item) in &read.items {
+        let ReadItem::Wish(label) = item else { continue };
+        let text = item_text(note, place);
+        if text.is_empty() {
+            continue;
+        }
+        let wish = PostWish {
+            persona: Some(persona),
+            post: posts.iter().copied().find(|post| label.is_of(*post)),
+            wish: Some(Wish::Words(text)),
+            asker: Some(Asker::Member { person: engine.person }),
+            note: Some(note.id),
+            ..PostWish::default()
+        };
+        result.undo.splice(0..0, wishes::save(engine, item_id("wish", note, place), &wish).await?);
+    }
+    Ok(())
+}
+
+/// Its wishes are stored. The note is marked last, and each step before that is safe to repeat.
 #[boxed::boxed]
 async fn store_note(
     call: &Call,
@@ -107,8 +151,8 @@ async fn store_note(
     let OwnerNote { text: typed, written, .. } = &note.text;
     let mut sources = Vec::new();
     for (place, item) in read.items {
-        let id_of = |kind: &str| DocumentId::of(&format!("{kind}/{}-{}", place.start, place.end), note.id.uuid());
-        let text = without_chat_marks(typed.get(place.clone()).unwrap_or_default());
+        let id_of = |kind: &str| item_id(kind, note, &place);
+        let text = item_text(note, &place);
         if text.is_empty() {
             continue;
         }
@@ -120,17 +164,7 @@ async fn store_note(
                 add(engine, id, &fact, result).await?;
                 sources.push(source_of(Item { id, title: fact.title, reading: Reading::new(news) }));
             }
-            ReadItem::Wish(label) => {
-                let wish = PostWish {
-                    persona: Some(persona),
-                    post: wishes::post_ids(engine, persona).await?.into_iter().find(|post| label.is_of(*post)),
-                    wish: Some(Wish::Words(text)),
-                    asker: Some(Asker::Member { person: engine.person }),
-                    note: Some(note.id),
-                    ..PostWish::default()
-                };
-                result.undo.splice(0..0, wishes::save(engine, id_of("wish"), &wish).await?);
-            }
+            ReadItem::Wish(_) => {}
             ReadItem::Instruction(days, sets) => {
                 let mut instruction = Instruction {
                     persona: Some(persona),

@@ -127,8 +127,9 @@ pub(super) async fn follow(
         }
         apply(call, persona, &instruction.sets, &mut done).await?;
     } else {
-        limit_drafts(call, instruction, &mut done).await?;
+        limit_drafts(call, persona, instruction, &mut done).await?;
     }
     result.undo.splice(0..0, done.undo);
+    result.removed.extend(done.removed);
     Ok(())
 }

@@ -26,6 +26,8 @@ const WORD: usize = 8;
 const MAKES: &str = "create_post";
 /// A field beside an edit's inverse: the draft that the inverse restores was signed off.
 const WAS_SIGNED: &str = "was_signed";
+/// A field beside an inverse: [`LoggedChange::group`].
+const GROUP: &str = "undo_group";
 
 entity! {
     "mutation_log",
@@ -87,6 +89,8 @@ pub struct LoggedChange {
     /// The name of the mutation that takes it back; `None` if nothing does.
     pub inverse: Option<String>,
     pub undoes: Option<u64>,
+    /// The same for all steps of one change. See [`Store::group_changes`].
+    pub group: Option<u64>,
 }
 
 const NAME: &str = "coalesce(CASE name WHEN 'decide' THEN json_extract(data, '$.decision.decision') END, name)";
@@ -112,6 +116,7 @@ struct ChangeRow {
     media: Option<String>,
     posts: Option<i64>,
     inverse_name: Option<String>,
+    undo_group: Option<i64>,
     undoes: Option<i64>,
 }
 
@@ -130,6 +135,7 @@ impl ChangeRow {
             count: self.posts.and_then(|posts| u32::try_from(posts).ok()).unwrap_or(0),
             inverse: self.inverse_name,
             undoes: self.undoes.and_then(|undoes| u64::try_from(undoes).ok()),
+            group: self.undo_group.and_then(|group| u64::try_from(group).ok()),
         })
     }
 }
@@ -156,6 +162,11 @@ fn key<T: FromStr>(entry: &str, id: Option<&String>, of: fn(T) -> Key) -> Result
 impl row::Model {
     fn logged(&self) -> Result<LoggedMutation, StoreError> {
         let id = self.seq.to_string();
+        let mut inverse: Option<Value> =
+            self.inverse.as_ref().map(|inverse| from_json(TABLE, &id, inverse)).transpose()?;
+        if let Some(Value::Object(fields)) = &mut inverse {
+            fields.remove(GROUP);
+        }
         Ok(LoggedMutation {
             seq: u64::try_from(self.seq).unwrap_or(0),
             began_at: instant(self.began_at),
@@ -164,7 +175,7 @@ impl row::Model {
             name: self.name.clone(),
             post: self.subject.as_ref().map(|subject| parsed(TABLE, &id, subject)).transpose()?,
             data: from_json(TABLE, &id, &self.data)?,
-            inverse: self.inverse.as_ref().map(|inverse| from_json(TABLE, &id, inverse)).transpose()?,
+            inverse,
         })
     }
 }
@@ -393,6 +404,7 @@ impl Store {
             .column_as(Expr::cust(MEDIA), "media")
             .column_as(Expr::cust(COUNT), "posts")
             .column_as(Expr::cust("json_extract(inverse, '$.mutation')"), "inverse_name")
+            .column_as(Expr::cust(format!("json_extract(inverse, '$.{GROUP}')")), "undo_group")
             .filter(row::Column::Seq.gt(from))
             .filter(row::Column::At.gte(micros(since)))
             .filter(row::Column::Actor.eq(actor.to_string()))
@@ -400,6 +412,23 @@ impl Store {
             .order_by_asc(row::Column::Seq)
             .into_model::<ChangeRow>();
         rows.all(&self.readers).await?.into_iter().map(ChangeRow::change).collect()
+    }
+
+    /// Makes one change of these steps, and of the groups that they stand for. Returns the number that undoes it.
+    ///
+    /// # Errors
+    /// The database cannot be written.
+    #[boxed::boxed]
+    pub async fn group_changes(&self, steps: &[u64]) -> Result<Option<u64>, StoreError> {
+        let Some(&newest) = steps.iter().max() else { return Ok(None) };
+        let from = newest.saturating_sub(CHANGES_MAX);
+        let sql = format!(
+            "UPDATE mutation_log SET inverse = json_set(inverse, '$.{GROUP}', {newest}) \
+             WHERE seq > {from} AND inverse IS NOT NULL \
+             AND coalesce(json_extract(inverse, '$.{GROUP}'), seq) IN (SELECT value FROM json_each(?))"
+        );
+        self.execute(statement(&sql, [Value::from(steps).to_string().into()])).await?;
+        Ok(Some(newest))
     }
 
     /// The mutation with this number.

@@ -132,6 +132,7 @@ const FOLLOWING: &[&str] = &[
     plan_warnings::GetLastLook::NAME,
     plan_warnings::GetSecondReading::NAME,
     plan_warnings::ImportSecondReading::NAME,
+    plan_warnings::TakeLastLook::NAME,
     plan_warnings::ListPlanWarnings::NAME,
     posts::ImportImage::NAME,
     posts::ListLabels::NAME,

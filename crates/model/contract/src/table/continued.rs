@@ -146,8 +146,8 @@ macro_rules! commands_continued {
             phone_page::ClosePhonePage => (), "close_phone_page", Writes[];
             phone_page::SaveWeek => phone_page::SavedPosts, "save_week", Writes[Documents];
             phone_page::SavePostFiles => phone_page::SavedPosts, "save_post_files", Writes[Documents];
-            post_changes::AskForChange => post_changes::ChangesMade, "ask_for_change", Writes[Posts, Jobs, Documents, Ideas, Media];
-            post_changes::CarryOutChanges => post_changes::ChangesMade, "carry_out_changes", Writes[Posts, Jobs, Documents, Ideas, Media];
+            post_changes::AskForChange => post_changes::ChangesMade, "ask_for_change", Writes[Queues, Posts, Jobs, Documents, Ideas, Media];
+            post_changes::CarryOutChanges => post_changes::ChangesMade, "carry_out_changes", Writes[Queues, Posts, Jobs, Documents, Ideas, Media];
             post_changes::ListPostChanges => Vec<post_changes::PostChange>, "list_post_changes", Reads[Posts, Documents, Personas, Accounts];
             post_changes::AcceptPostChange => post_changes::ChangesMade, "accept_post_change", Writes[Posts, Jobs, Documents, Ideas, Media];
             post_changes::DropPostChange => program::Saved, "drop_post_change", Writes[Documents];

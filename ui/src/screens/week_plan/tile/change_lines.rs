@@ -102,17 +102,11 @@ impl Lines<'_> {
     fn done(&self, change: &PostChange) -> Html {
         let texts = self.toaster.texts;
         let done = texts.post_changes.wish_done(&change.wish);
-        let undo = match self.changes.attempt(Some(self.post)) {
-            Some(Attempt { outcome: Outcome::Made(made), .. })
-                if made.changes.iter().any(|one| one.id == change.id && one.state == ChangeState::Done) =>
-            {
-                let toaster = self.toaster.clone();
-                let steps = made.undo.clone();
-                let onclick = self.pressed(move || toaster.undo_in_steps(&steps));
-                html! { <Button class="change-undo" look={Look::Quiet} {onclick}>{ texts.frame.undo() }</Button> }
-            }
-            _ => Html::default(),
-        };
+        let undo = change.undo.filter(|_| self.props.may_ask).map_or_else(Html::default, |undo| {
+            let toaster = self.toaster.clone();
+            let onclick = self.pressed(move || toaster.undo_in_steps(&[undo]));
+            html! { <Button class="change-undo" look={Look::Quiet} {onclick}>{ texts.frame.undo() }</Button> }
+        });
         match self.props.has_passed {
             true => line("passed", Icon::Check, html! { <b>{ texts.post_changes.and_checked(done) }</b> }, undo),
             false => line("plain", Icon::Sparkle, html! { <b>{ done }</b> }, undo),

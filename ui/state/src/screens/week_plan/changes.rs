@@ -41,6 +41,11 @@ impl PostChangesTexts {
         }
     }
 
+    /// Adds the drafts that were `removed` to the sentence about what was `done`.
+    pub fn with_removed(self, done: String, removed: &[PostId]) -> String {
+        if removed.is_empty() { done } else { self.and_removed(&done, removed.len()) }
+    }
+
     /// `None` for the user.
     pub fn asker(self, asked_by: AskedBy) -> Option<&'static str> {
         match asked_by {
@@ -99,6 +104,7 @@ mod tests {
             wish,
             asked_by: AskedBy::User,
             state,
+            undo: None,
         }
     }
 

@@ -15,19 +15,20 @@ use contract::post_changes::{
 use contract::program::Saved;
 use contract::week_brief::WeekImported;
 use contract::{ApiError, Origin, Tag};
-use domain::Reject;
 use domain::document::Body as _;
 use domain::document::planned_draft::Proposal;
 use domain::document::post_wish::{Asker, PostWish, Rewrite, State};
 use domain::hash::ContentHash;
 use domain::id::{DocumentId, PersonaId};
 use domain::job::{DAY_S, plus};
+use domain::{Key, Reject};
 use engine_assistant::ai::conversation::has_capable_model;
 use engine_assistant::ai::jobs::Job;
 use engine_assistant::ai::model::Model;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
+use engine_planning::changes::grouped_undos;
 
 use self::request::{Notes, Request, label_single_post};
 pub(super) use self::store::take;
@@ -80,6 +81,7 @@ async fn ask_for_change(call: &Call, command: AskForChange) -> Result<ChangesMad
         made.changes = listed(engine, persona, &|_| true).await?;
         made.changes.retain(|change| change.post == post && change.state == ChangeState::Waiting);
     }
+    made.undo = store::as_one(engine, &made.undo).await?;
     Ok(made)
 }
 
@@ -107,11 +109,15 @@ async fn carry_out(
 ) -> Result<(), ApiError> {
     let Some(request) = Request::gather(call, persona, wanted, notes).await? else { return Ok(()) };
     let mut asked = request.wishes.clone();
-    match corrected_answer(call, persona, request, job, made).await {
-        Ok(mut answer) => {
-            let imported = import_answer(call, persona, &[], &mut answer, None).await?;
+    let imported = match corrected_answer(call, persona, request, job, made).await {
+        Ok(mut answer) => import_answer(call, persona, &[], &mut answer, None).await,
+        Err(error) => Err(error),
+    };
+    match imported {
+        Ok(imported) => {
             asked.extend(imported.changes.iter().map(|change| change.id));
             made.items.extend(imported.items);
+            made.removed.extend(imported.removed);
             made.undo.splice(0..0, imported.undo);
         }
         Err(error) => made.stopped = Some(error),
@@ -141,6 +147,7 @@ async fn corrected_answer(
     store_items(call, persona, &answer.plan.items, &mut stored).await?;
     drop(choosing);
     made.items = stored.items;
+    made.removed = stored.removed;
     made.undo.splice(0..0, stored.undo);
 
     let failed = store::failures(call, persona, &answer).await?;
@@ -206,7 +213,14 @@ async fn listed(
                 wish,
                 asked_by,
                 state,
+                undo: None,
             });
+        }
+    }
+    if changes.iter().any(|change| change.state == ChangeState::Done) {
+        let undos = grouped_undos(engine).await?;
+        for change in changes.iter_mut().filter(|change| change.state == ChangeState::Done) {
+            change.undo = undos.get(&Key::Document(change.id)).copied();
         }
     }
     Ok(changes)
@@ -280,6 +294,7 @@ async fn accept_post_change(call: &Call, command: AcceptPostChange) -> Result<Ch
     for done in &wishes {
         made.undo.splice(0..0, done.set(engine, State::Done { became: rewrite.proposal.hash }).await?);
     }
+    made.undo = store::as_one(engine, &made.undo).await?;
     made.changes = listed(engine, persona, &|id| wishes.iter().any(|done| done.id == id)).await?;
     Ok(made)
 }

@@ -112,6 +112,7 @@ async fn take_one(
         Outcome::Rewritten { left_undone, .. } => left_undone.as_ref(),
         Outcome::Cannot { .. } => None,
     };
+    let mut steps = Vec::new();
     let state = if let Outcome::Cannot { reason } = &answered.outcome {
         State::Declined { reason: reason.clone() }
     } else {
@@ -125,7 +126,7 @@ async fn take_one(
             State::Declined { reason: reason.clone() }
         } else if entry.is_open() && entry.post.draft == asked.post.draft && !replaces_edit(&entry, &rewrite) {
             let is_doubtful = is_held(&view(engine, &entry, &rewrite).await?);
-            result.undo.splice(0..0, apply(call, &entry, &rewrite).await?);
+            steps.extend(apply(call, &entry, &rewrite).await?);
             result.added.push(post);
             result.doubtful.extend(is_doubtful.then_some(post));
             State::Done { became: rewrite.proposal.hash }
@@ -134,13 +135,19 @@ async fn take_one(
         }
     };
     for wish in wishes {
-        result.undo.splice(0..0, wish.set(engine, state.clone()).await?);
+        steps.extend(wish.set(engine, state.clone()).await?);
     }
     if let Some((reason, wish)) = left_undone.zip(wishes.last()).filter(|_| !matches!(state, State::Declined { .. })) {
         let rest = PostWish { state: State::Declined { reason: reason.clone() }, note: None, ..wish.body.clone() };
-        result.undo.splice(0..0, wishes::save(engine, id_of_rest(wish.id), &rest).await?);
+        steps.extend(wishes::save(engine, id_of_rest(wish.id), &rest).await?);
     }
+    result.undo.splice(0..0, as_one(engine, &steps).await?);
     Ok(())
+}
+
+/// Makes one change of these steps, also after a restart. Returns its undo.
+pub(super) async fn as_one(engine: &Engine, steps: &[u64]) -> Result<Vec<u64>, ApiError> {
+    Ok(Vec::from_iter(engine.store.group_changes(steps).await.map_err(storage)?))
 }
 
 pub(super) fn replaces_edit(entry: &Entry, rewrite: &Rewrite) -> bool {

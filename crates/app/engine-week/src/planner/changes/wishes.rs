@@ -1,5 +1,7 @@
 //! Reads and writes a persona's wishes. A client's comment counts as one, and is stored only once something has become of it.
 
+use std::collections::BTreeSet;
+
 use assistant::week::changes::{Label, Planned};
 use contract::ApiError;
 use domain::clearance::Obstacle;
@@ -81,6 +83,16 @@ pub(super) fn changeable(mut entry: Entry) -> Option<Entry> {
 pub(in crate::planner) async fn post_ids(engine: &Engine, persona: PersonaId) -> Result<Vec<PostId>, ApiError> {
     let entries = stored::recent(engine, Some(persona)).await?;
     Ok(entries.into_iter().filter_map(changeable).map(|entry| entry.post.id).collect())
+}
+
+/// The posts with a wish that nobody has dropped. Like touched drafts, they stay when the week gets shorter.
+#[boxed::boxed]
+pub(in crate::planner) async fn wished_posts(
+    engine: &Engine,
+    persona: PersonaId,
+) -> Result<BTreeSet<PostId>, ApiError> {
+    let wishes = documents::<PostWish>(engine, persona).await?.into_iter().map(|wish| wish.text);
+    Ok(wishes.filter(|wish| wish.state != State::Dropped).filter_map(|wish| wish.post).collect())
 }
 
 /// The posts that a note may be about, by time.
