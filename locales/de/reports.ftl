@@ -34,6 +34,7 @@ summary = Zusammenfassung vom Assistenten hinzufügen
 summary-hint = Ihr Modell sieht die Kennzahlen. Eine Zusammenfassung mit einer anderen Zahl wird weggelassen.
 preview = Vorschau
 page-of = Seite { $page } von { $pages }
+summary-paste = Ihr Chat schreibt die Zusammenfassung des Berichts. Kopieren Sie die Anfrage, und fügen Sie die Antwort ein, um den Export abzuschließen.
 summary-later = Die Zusammenfassung entsteht beim Export.
 name = Name der Vorlage
 name-example = Monatsbericht

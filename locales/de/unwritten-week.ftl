@@ -48,10 +48,17 @@ reopen = Neuigkeiten, Fotos und KI-Chat
 write-hint = Eine KI schreibt die Beiträge, und Sie entscheiden, was erscheint.
 correcting = Beanstandete Beiträge werden korrigiert …
 last-look = Letzte Durchsicht läuft …
-stopped-after = Das Schreiben endete nach Beitrag { $done } von { $total }. Was fertig ist, bleibt erhalten.
+stopped =
+    { $count ->
+        [one] Das Schreiben wurde abgebrochen, und 1 Beitrag fehlt. Was fertig ist, bleibt erhalten.
+       *[other] Das Schreiben wurde abgebrochen, und { $count } Beiträge fehlen. Was fertig ist, bleibt erhalten.
+    }
+stopped-early = Das Schreiben endete, bevor ein neuer Beitrag ankam.
+write-rest = Fehlende Beiträge schreiben
 write-missing = Fehlende schreiben ({ $count })
 retry-writes-missing = Ein neuer Versuch schreibt nur die fehlenden Beiträge.
 weekly-offer = Sollen jeden Montag Entwürfe bereitliegen? { $writer } kann sie ab Donnerstag im Hintergrund schreiben. Ohne Sie wird nichts eingeplant.
+weekly-raises = Diese Regeln haben dieselbe Automatisierungsstufe und schreiben dann ebenfalls Entwürfe: { $rules }.
 weekly-yes = Jede Woche schreiben
 weekly-no = Nein, danke
 weekly-on = Die Entwürfe für nächste Woche erscheinen unter „Heute“. In den Einstellungen unter „KI“ können Sie das abschalten.

@@ -30,10 +30,15 @@ key-sees = That company sees your text.
 local = Use a model on this computer
 local-cost = Free. Small models can edit a post, but can’t write a week.
 local-sees = Your text stays here.
-none-running = No other model is running. Start one in Ollama, LM Studio or llama-server.
+none-running = No model is running on this computer. Install Ollama or LM Studio, and start a model there.
+get-ollama = Get Ollama
+search-again = Search again
+no-other-running = No other model is running. Start one in Ollama, LM Studio or llama-server.
 # $tokens (Number)
 short-context = Its context seems to hold only { $tokens } tokens, too few for a week. Raise the context length where it runs.
 finish-in-browser = Finish in your browser…
+# $service (String)
+sign-in-unreachable = Couldn’t sign in, because { $service } can’t be reached. Check that you’re online, or try again later.
 other-account = Use another account
 paste-instead = Copy and paste instead
 allow-retention = Allow keeping and training

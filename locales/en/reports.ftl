@@ -35,6 +35,7 @@ summary-hint = Your model sees the key figures. A summary with any other number 
 preview = Preview
 # $page (Digits), $pages (Digits)
 page-of = Page { $page } of { $pages }
+summary-paste = Your chat writes the report’s summary. Copy the request, then paste the answer to finish the export.
 summary-later = The summary is written when you export.
 name = Preset name
 name-example = Monthly report

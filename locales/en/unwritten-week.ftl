@@ -55,13 +55,21 @@ reopen = News, photos and AI chat
 write-hint = An AI writes the posts, and you decide what goes out.
 correcting = Fixing the posts that failed a check…
 last-look = Taking a last look…
-# $done (Digits), $total (Digits)
-stopped-after = Writing stopped after post { $done } of { $total }. What is finished stays.
+# $count (Digits)
+stopped =
+    { $count ->
+        [one] Writing stopped, and 1 post is missing. What is finished stays.
+       *[other] Writing stopped, and { $count } posts are missing. What is finished stays.
+    }
+stopped-early = Writing stopped before a new post arrived.
+write-rest = Write the missing posts
 # $count (Digits)
 write-missing = Write the missing { $count }
 retry-writes-missing = Trying again writes only the missing posts.
 # $writer (String)
 weekly-offer = Want drafts waiting every Monday? { $writer } can write them in the background, from Thursday on. Nothing is scheduled without you.
+# $rules (String)
+weekly-raises = These rules share its automation level, and will then write drafts too: { $rules }.
 weekly-yes = Write them every week
 weekly-no = No, thanks
 weekly-on = Next week’s drafts will be on Today. You can turn this off in Settings, under AI.

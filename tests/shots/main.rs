@@ -146,7 +146,9 @@ const SCREENS: &[Screen] = &[
         name: "week-items",
         route: "#/calendar/plan",
         ready: "#plan-notes-toggle",
-        then: |window| click(window, "#plan-notes-toggle"),
+        then: |window| {
+            window.script("document.querySelector('#plan-notes-toggle[aria-expanded=false]')?.click()", &[]);
+        },
     },
     Screen { name: "calendar", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["1"]) },
     Screen { name: "calendar-current", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["j"]) },

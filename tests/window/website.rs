@@ -216,6 +216,8 @@ fn a_website_and_a_sign_in_give_a_scheduled_week_in_at_most_eight_actions_with_n
     let has_consent = || window.call("get_assistant", &json!({}))["writer"]["background"].take();
     let is_weekly = || window.call("list_automations", &json!({}))["automations"][0]["text"]["enabled"].take();
     assert_eq!(json!([has_consent(), is_weekly()]), json!([false, null]));
+    window.script("document.body.id = 'before'; location.reload()", &[]);
+    shows(window, "body:not(#before) #plan-weekly", 1);
     by_id(window, "plan-weekly-yes").click();
     shows(window, "#plan-weekly", 0);
     assert_eq!(json!([has_consent(), is_weekly()]), json!([true, true]));

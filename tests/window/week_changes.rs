@@ -67,6 +67,13 @@ fn has_caption(window: &Window, draft: &Value, words: &str) {
     until(words, 3 * PATIENCE, || has_it().then_some(()));
 }
 
+/// Nothing covers its top or its bottom.
+fn is_in_view(window: &Window, selector: &str) {
+    let code = "const it = document.querySelector(arguments[0]); const box = it.getBoundingClientRect(); \
+        return [box.top + 4, box.bottom - 4].every(y => it.contains(document.elementFromPoint(box.x + box.width / 2, y)))";
+    until_is(selector, &json!(true), PATIENCE, || window.script(code, &[json!(selector)]));
+}
+
 fn schedules(window: &Window, posts: &str) {
     window.find(&format!("//*[@id='plan-schedule-all'][contains(., 'Schedule {posts}')]"));
 }
@@ -110,6 +117,7 @@ fn a_change_takes_two_actions_and_can_be_stopped_retried_and_undone() {
     model.will([Reply::error(400, "no")]);
     ask(window, 1, "Shorter");
     shows(window, ".planned-failure #writer-copy", 1);
+    is_in_view(window, ".planned-failure [role='alert']");
     has_caption(window, &planned[0], old);
     inspect(window, "week-change-failed");
     model.will_say(&[&shorter()]);
@@ -161,6 +169,7 @@ fn wishes_for_a_chat_are_copied_together_and_its_answer_is_pasted() {
     ask(window, 2, "Funnier");
     window.see("Copy 2 changes for your chat");
     shows(window, "#plan-schedule-all:disabled", 1);
+    is_in_view(window, "#plan-copy-changes");
     inspect(window, "week-change-waiting");
     window.find("//article[2]//button[contains(@class, 'change-remove')]").click();
     window.see("Copy 1 change for your chat");
@@ -170,10 +179,13 @@ fn wishes_for_a_chat_are_copied_together_and_its_answer_is_pasted() {
     shows(window, "#plan-changes[data-copied='true']", 1);
     let request = String::from_utf8(copied("UTF8_STRING", b"# Brief")).unwrap();
     let [label] = labels(&request)[..] else { panic!("{request}") };
+    by_id(window, "plan-notes-toggle").click();
+    shows(window, "#plan-notes", 0);
     let input = Input::of_the_app();
     let _clipboard = input.copy("UTF8_STRING", b"Sorry, I can't help with that.");
     input.press("ctrl+v");
     shows(window, "#plan-notes [role='alert']", 1);
+    is_in_view(window, "#plan-notes [role='alert']");
     let pasted = reply(&request, &json!([]), &json!([{ "rewrite": label, "text": SHORT }]));
     let _clipboard = input.copy("UTF8_STRING", pasted.as_bytes());
     input.press("ctrl+v");

@@ -34,7 +34,7 @@ fn a_note_below_the_week_is_no_post_until_it_is_chosen_and_its_chip_is_corrected
     shows(window, "#plan-notes #plan-copy-changes", 1);
     assert_eq!(drafts(window), planned);
     inspect(window, "week-note");
-    by_id(window, "plan-notes-fold").click();
+    by_id(window, "plan-notes-toggle").click();
     shows(window, "#plan-notes", 0);
     by_id(window, "plan-notes-toggle").click();
 

@@ -147,7 +147,7 @@ fn a_broken_or_stopped_week_keeps_its_posts_and_offers_the_missing_ones() {
     model.will([Reply::Dropped(before("Cinnamon bun")), Reply::Stalls(before("Cheese scone"))]);
     window.show("#/calendar/plan", "#plan-write-week");
     by_id(window, "plan-write-week").click();
-    window.see_within("Writing stopped after post 2 of 7.", 3 * PATIENCE);
+    window.see_within("Writing stopped, and 5 posts are missing.", 3 * PATIENCE);
     window.see("dropped in the middle of its answer");
     shows(window, ".planned-post", 2);
     inspect(window, "week-plan-broken");
@@ -159,6 +159,14 @@ fn a_broken_or_stopped_week_keeps_its_posts_and_offers_the_missing_ones() {
     by_id(window, "plan-stop").click();
     window.button("Write the missing 3");
     inspect(window, "week-plan-stopped");
+
+    // a run that is stopped before its first post leaves the same ones missing
+    model.will([Reply::Stalls("{".to_owned())]);
+    by_id(window, "plan-write-missing").click();
+    window.see("Writing post 1 of 3");
+    by_id(window, "plan-stop").click();
+    window.see("Writing stopped, and 3 posts are missing.");
+    window.button("Write the missing 3");
 
     by_id(window, "writer-copy").click();
     let rest = copy_brief(window);

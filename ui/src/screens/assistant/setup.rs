@@ -5,6 +5,7 @@ use std::rc::Rc;
 use contract::Code;
 use contract::model_setup::{ConnectProvider, GetModelOptions, ModelDownload, RunningModel, provider_of_key};
 use contract::models::{Assistant, ChooseModel, InstallModel};
+use contract::program::OpenLink;
 use contract::vault::Secret;
 use gloo_events::EventListener;
 use yew::prelude::*;
@@ -15,8 +16,11 @@ use super::suggestion::failure;
 use super::writer::Purpose;
 use crate::backend::{use_action, use_query};
 use crate::components::{Button, Glyph, Icon, Look, Select, Skeleton, TextInput};
+use crate::frame::context::use_toaster;
 use crate::i18n::use_texts;
 use crate::platform;
+
+const OLLAMA: &str = "https://ollama.com/download";
 
 #[derive(Properties, PartialEq)]
 pub struct LocalProps {
@@ -30,10 +34,13 @@ pub struct LocalProps {
 #[component]
 pub fn LocalModels(props: &LocalProps) -> Html {
     let texts = use_texts();
+    let t = texts.model_setup;
+    let toaster = use_toaster();
     let assistant = &props.assistant;
     let vision = props.purpose == Purpose::Image;
     let options = use_query(GetModelOptions { vision });
     let search = options.retry.clone();
+    let search_again = search.reform(|_: MouseEvent| ());
     let is_cached = options.data.is_some();
     // the user may have started Ollama since the last search, or left the window to do so
     use_effect_with(vision, move |_| {
@@ -61,7 +68,15 @@ pub fn LocalModels(props: &LocalProps) -> Html {
     let download = download.filter(|download| is_useful && (download.can_run || is_first));
     html! {
         <div class="stack" ref={node}>
-            if is_first && download.is_none() { <p class="hint">{ texts.model_setup.none_running() }</p> }
+            if is_first && download.is_none() {
+                <p class="hint">{ if options.running.is_some() { t.no_other_running() } else { t.none_running() } }</p>
+                <div class="row wrap">
+                    if options.running.is_none() {
+                        <Button icon={Icon::Link} onclick={move |_: MouseEvent| toaster.run_quietly(OpenLink { url: OLLAMA.to_owned() })}>{ t.get_ollama() }</Button>
+                    }
+                    <Button icon={Icon::Search} onclick={search_again}>{ t.search_again() }</Button>
+                </div>
+            }
             if let Some(running) = running { <Running {running} short_context={options.short_context} onchosen={props.onchosen.clone()} /> }
             if let Some(download) = download {
                 <Download {download} {is_first} installing={assistant.installing} onchosen={props.onchosen.clone()} />

@@ -13,7 +13,7 @@ use gloo_timers::future::TimeoutFuture;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use super::suggestion::failure;
+use super::suggestion::failure_saying;
 use crate::backend::{call, use_action};
 use crate::components::{Button, Icon, Look, use_steady};
 use crate::frame::context::use_frame;
@@ -82,9 +82,15 @@ pub fn SignIn(props: &Props) -> Html {
                 let command = ChangeWriter { allow_retention: Some(true), ..ChangeWriter::default() };
                 action.run(command, move |()| ondone.emit(()));
             };
+            let shown = allowing.error().unwrap_or(error);
+            let words = match (shown.model, service) {
+                (Some(ModelFault::Unreachable), WriterService::Chatgpt) => t.sign_in_unreachable("ChatGPT"),
+                (Some(ModelFault::Unreachable), WriterService::Openrouter) => t.sign_in_unreachable("OpenRouter"),
+                _ => texts.error(shown),
+            };
             html! {
                 <>
-                    { failure(allowing.error().unwrap_or(error), texts) }
+                    { failure_saying(&words, shown, texts) }
                     <div class="row wrap">
                         if error.model == Some(ModelFault::NoPrivateModel) {
                             <Button id="writer-allow-retention" busy={allowing.is_busy()} onclick={allow}>{ t.allow_retention() }</Button>

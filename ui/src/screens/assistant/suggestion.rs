@@ -49,9 +49,13 @@ pub fn verdict(suggestion: &Suggestion, texts: &'static Texts) -> Html {
 }
 
 pub fn failure(error: &ApiError, texts: &'static Texts) -> Html {
+    failure_saying(&texts.error(error), error, texts)
+}
+
+pub(super) fn failure_saying(words: &str, error: &ApiError, texts: &'static Texts) -> Html {
     html! {
         <Notice tone={NoticeTone::Bad}>
-            { texts.error(error) }
+            { words }
             if let Some(detail) = &error.detail {
                 <details class="sm"><summary>{ texts.assistant.details() }</summary><pre class="assistant-prompt">{ detail }</pre></details>
             }

@@ -17,7 +17,7 @@ use super::suggestion::failure;
 use crate::backend::{call, use_action, use_query, use_query_for};
 use crate::components::{Button, Icon, Look, Notice, Switch};
 use crate::frame::context::{use_frame, use_program};
-use crate::i18n::use_texts;
+use crate::i18n::{Texts, use_texts};
 use crate::platform;
 
 const RECIPE: &str = "plan_next_week";
@@ -39,6 +39,18 @@ fn may_draft(automations: &Automations, persona: PersonaId) -> bool {
     !automations.paused
         && automations.policy.cap >= Level::Draft
         && level.is_some_and(|level| level.is_default || level.level >= Level::Draft)
+}
+
+/// Names the persona's other rules that begin to write drafts, because all of its rules share one level.
+fn others_raised(automations: &Automations, persona: PersonaId, texts: &'static Texts) -> Option<String> {
+    let own = rule_of(automations, persona).map(|rule| rule.id);
+    let is_raised = |rule: &&AutomationView| {
+        let is_held_back = rule.level < Level::Draft && automations.policy.cap >= Level::Draft;
+        let is_another = rule.text.persona == Some(persona) && Some(rule.id) != own;
+        is_another && is_held_back && rule.text.enabled && rule.text.writes_drafts()
+    };
+    let names: Vec<&str> = automations.automations.iter().filter(is_raised).map(|rule| &*rule.text.name).collect();
+    (!names.is_empty()).then(|| texts.unwritten_week.weekly_raises(&names.join(", ")))
 }
 
 /// The consent comes last, so that none is left behind if the rule is refused.
@@ -73,34 +85,40 @@ pub struct OfferProps {
     pub persona: PersonaId,
     /// The connected writer's name.
     pub writer: AttrValue,
+    /// It has just written a whole week.
+    pub has_finished: bool,
 }
 
-/// It is made once for each persona, and stays until it is answered or its page is left.
+/// It comes with a persona's first finished week, and stays until it is answered.
 #[component]
 pub fn WeeklyOffer(props: &OfferProps) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = texts.unwritten_week;
     let persona = props.persona;
-    let preference = format!("weekly-plan-offered-{persona}");
-    let is_new = use_state_eq(|| platform::recall(&preference).is_none());
+    let offered = format!("weekly-plan-offered-{persona}");
+    let answered = format!("weekly-plan-answered-{persona}");
+    let is_due = props.has_finished || platform::recall(&offered).is_some();
+    let is_open = use_state_eq(|| platform::recall(&answered).is_none());
     let is_sample = use_program().sample;
     let saving = use_action();
     let automations = use_query_for(Some(persona), ListAutomations {}).data;
     // the rule may be saved although the consent then fails
     let has_begun = saving.is_busy() || saving.error().is_some();
     let automations = automations.filter(|all| {
-        *is_new && !is_sample && (has_begun || (rule_of(all, persona).is_none() && may_draft(all, persona)))
+        is_due && *is_open && !is_sample && (has_begun || (rule_of(all, persona).is_none() && may_draft(all, persona)))
     });
     use_effect_with(automations.is_some(), move |is_shown| {
         if *is_shown {
-            platform::remember(&preference, "yes");
+            platform::remember(&offered, "yes");
         }
     });
     let Some(automations) = automations else { return Html::default() };
-    let close = is_new.setter().to_callback().reform(|()| {
+    let close = is_open.setter().to_callback().reform(move |()| {
+        platform::remember(&answered, "yes");
         platform::focus_id("week-plan");
         false
     });
+    let others = others_raised(&automations, persona, texts);
     let accept = {
         let saving = saving.clone();
         let close = close.clone();
@@ -124,7 +142,10 @@ pub fn WeeklyOffer(props: &OfferProps) -> Html {
     };
     html! {
         <div id="plan-weekly" class="stack">
-            <Notice {actions}>{ t.weekly_offer(props.writer.as_str()) }</Notice>
+            <Notice {actions}>
+                { t.weekly_offer(props.writer.as_str()) }
+                if let Some(others) = others { <p><b>{ others }</b></p> }
+            </Notice>
             if let Some(error) = saving.error() { { failure(error, texts) } }
         </div>
     }
@@ -153,6 +174,10 @@ pub fn WeeklySwitches() -> Html {
         let on =
             rule.is_some_and(|rule| rule.text.enabled) && !(assistant.model.is_some() && lacks_consent(&assistant));
         let label = if is_only { t.weekly().to_owned() } else { t.weekly_for(&view.persona.text.name) };
+        let hint = match others_raised(&automations, persona, texts).filter(|_| !on) {
+            Some(others) => format!("{} {others}", t.weekly_hint()),
+            None => t.weekly_hint().to_owned(),
+        };
         let saving = saving.clone();
         let automations = automations.clone();
         let onchange = Callback::from(move |on: bool| {
@@ -161,7 +186,7 @@ pub fn WeeklySwitches() -> Html {
                 if on { turn_on(&automations, persona).await } else { turn_off(&automations, persona).await }
             });
         });
-        Some(html! { <Switch id={format!("weekly-plan-{at}")} {label} hint={t.weekly_hint()} {on} {onchange} /> })
+        Some(html! { <Switch id={format!("weekly-plan-{at}")} {label} {hint} {on} {onchange} /> })
     });
     let switches: Vec<Html> = switches.collect();
     html! {

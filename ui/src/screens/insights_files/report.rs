@@ -141,6 +141,7 @@ pub fn ReportDialog(props: &Props) -> Html {
             html! { <Button look={Look::Quiet} onclick={paste.reform(|_: MouseEvent| None)}>{ t.back() }</Button> };
         return html! {
             <Dialog open=true title={t.title()} wide=true sticky=true onclose={props.onclose.clone()} {footer}>
+                <p>{ t.summary_paste() }</p>
                 <ChatPaste<ExportReport> request={Rc::new(request)} ondone={show} {copies_at_once} />
             </Dialog>
         };

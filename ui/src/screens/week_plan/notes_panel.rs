@@ -3,7 +3,6 @@
 use contract::news::NotesAndItems;
 use contract::post_changes::{ChangeState, PostChange};
 use domain::id::PersonaId;
-use web_sys::Element;
 use yew::prelude::*;
 
 use super::answer::Answer;
@@ -21,18 +20,22 @@ use crate::screens::assistant::{Purpose, WriterControl, WriterFailure};
 use crate::screens::questions::refusal;
 
 const FIELD: &str = "plan-note-text";
-/// The empty element at the end of the page, in which the chips unfold without covering a post.
-pub const LIST_PLACE: &str = "plan-notes-place";
-const TOGGLE: &str = "plan-notes-toggle";
 /// It gets the focus when a chip goes, because the toggle goes with the last one.
 const PAGE: &str = "week-plan";
 
-fn list_place() -> Option<Element> {
-    platform::document()?.get_element_by_id(LIST_PLACE)
+fn reveal_refusal() {
+    platform::after_frame(|| {
+        let found = platform::document().and_then(|page| page.query_selector("#plan-notes [role='alert']").ok()?);
+        found.iter().for_each(platform::scroll_near);
+    });
 }
 
-fn reveal_list() {
-    platform::after_frame(|| list_place().iter().for_each(platform::scroll_near));
+/// The waiting wishes whose tile says why the writer failed, and how to go on.
+fn failed_on_tiles(changes: &Changes) -> usize {
+    let has_failed = |change: &&PostChange| {
+        matches!(changes.attempt(Some(change.post)), Some(Attempt { outcome: Outcome::Failed(_), .. }))
+    };
+    changes.waiting().filter(has_failed).count()
 }
 
 /// The wishes that wait, and those that the last message was about.
@@ -99,7 +102,7 @@ pub struct Props {
     pub is_running: bool,
 }
 
-/// Its chips unfold at the end of the page while something is new or waits.
+/// Its chips unfold above the field while something is new or waits.
 #[component]
 pub fn NotesPanel(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
@@ -119,31 +122,32 @@ pub fn NotesPanel(props: &Props) -> Html {
     let imported = props.answer.imported.as_ref().map_or(0, |done| done.items.len());
     let is_reading = changes.job(None).is_some();
     let is_open = use_state_eq(|| false);
-    use_effect_with((to_send + asked, imported, is_reading, changes.copied.clone()), {
+    let on_tiles = if changes.copied.is_some() { 0 } else { failed_on_tiles(&changes) };
+    use_effect_with((to_send - on_tiles + asked, imported, is_reading, changes.copied.clone()), {
         let is_open = is_open.setter();
-        let is_connected = changes.is_connected;
-        move |(waiting, imported, _, copied)| {
+        move |(waiting, imported, ..)| {
             if waiting + imported > 0 {
                 is_open.set(true);
-                let is_typing = platform::focused().is_some_and(|focused| focused.id() == FIELD);
-                if is_typing || (is_connected && copied.is_some()) {
-                    reveal_list();
-                }
             }
         }
     });
-    let place = use_state_eq(|| None::<Element>);
-    use_effect_with((), {
-        let place = place.setter();
-        move |()| place.set(list_place())
+    use_effect_with(props.answer.error.is_some() && !props.answer.is_busy, {
+        let is_open = is_open.setter();
+        move |is_refused| {
+            if *is_refused {
+                is_open.set(true);
+                reveal_refusal();
+            }
+        }
     });
     if !typed.may_change && count == 0 {
         return Html::default();
     }
     let send = changes.ask.reform(|_: MouseEvent| Request::Box { everyones: true });
-    let has_chat = changes.may_chat && (!changes.is_connected || changes.copied.is_some());
+    let can_send = to_send > 0 && !is_reading;
+    let has_chat = can_send && changes.may_chat && (!changes.is_connected || changes.copied.is_some());
     let writer = html! {
-        if to_send > 0 && !is_reading {
+        if can_send {
             <div class="notes-writer">
                 if changes.is_connected || !changes.may_chat {
                     <Button id="plan-send-changes" icon={Icon::Sparkle} busy={props.is_running} onclick={send}>{ texts.post_changes.send_all(to_send) }</Button>
@@ -152,39 +156,32 @@ pub fn NotesPanel(props: &Props) -> Html {
             </div>
         }
     };
-    let unfold = is_open.setter().to_callback().reform(|_: MouseEvent| {
-        reveal_list();
-        true
-    });
-    let fold = is_open.setter().to_callback().reform(|_: MouseEvent| {
-        platform::focus_id(TOGGLE);
-        false
-    });
+    let is_unfolded = *is_open && count > 0;
+    let toggle = is_open.setter().to_callback().reform(move |_: MouseEvent| !is_unfolded);
     let hint = if typed.may_change && !told.items.is_empty() { t.click_to_correct() } else { t.list() };
-    let list = (*place).clone().filter(|_| *is_open && count > 0).map(|place| {
-        let list = html! {
-            <section id="plan-notes" class="card notes-panel" aria-label={t.list()}>
+    let list = html! {
+        if is_unfolded {
+            <section id="plan-notes" aria-label={t.list()}>
                 <div class="notes-main">
                     <div class="row">
                         <p class="sm muted grow">{ hint }</p>
                         { undo_all(&changes, &told, &toaster) }
-                        <IconButton id="plan-notes-fold" icon={Icon::Down} label={t.fold()} onclick={fold} />
                     </div>
                     <WishChips changes={wishes} beside={PAGE} />
                     <Chips persona={props.persona} told={told.clone()} may_change={typed.may_change} is_reading={props.is_running || is_reading} beside={PAGE} />
                 </div>
                 { writer }
             </section>
-        };
-        create_portal(list, place)
-    });
+        }
+    };
     let summary = match (asked, to_send) {
         (1.., _) => t.questions(asked),
         (0, 1..) if !is_reading => texts.post_changes.waiting(to_send),
         (0, _) => t.saved(count),
     };
     html! {
-        <section class="card notes-panel notes-box" aria-label={t.title()}>
+        <section class="card notes-box" aria-label={t.title()} data-chat={has_chat.to_string()}>
+            { list }
             <div class="notes-main">
                 <div id="plan-note-status" aria-live="polite">{ status(props.persona, &changes, to_send > 0, texts) }</div>
                 <div class="row">
@@ -195,13 +192,14 @@ pub fn NotesPanel(props: &Props) -> Html {
                         <IconButton id="plan-note-add" icon={Icon::Send} label={t.send()} disabled={!typed.has_text()} onclick={note_box.onsave} />
                     }
                     if count > 0 {
-                        <button type="button" id={TOGGLE} class="btn quiet" onclick={unfold}>{ summary }<Glyph icon={Icon::Up} /></button>
+                        <button type="button" id="plan-notes-toggle" class="btn quiet" aria-expanded={is_unfolded.to_string()} title={is_unfolded.then(|| t.fold())} onclick={toggle}>
+                            { summary }<Glyph icon={if is_unfolded { Icon::Down } else { Icon::Up }} />
+                        </button>
                     }
                 </div>
                 if let Some(error) = &props.told.error { { refusal(error, texts) } }
                 { note_box.refusal }
             </div>
-            { list.unwrap_or_default() }
         </section>
     }
 }

@@ -18,7 +18,6 @@ use super::card::{Act, Card, Stage, element_id};
 use super::changes::{Changes, use_week_changes};
 use super::delivery::DeliveryBar;
 use super::discard::{WhyDiscarded, use_discarded};
-use super::notes_panel::LIST_PLACE;
 use super::notices::{NoAccount, progress, refused, use_connect};
 use super::reels::ReelNeeds;
 use super::scheduling::use_scheduling;
@@ -271,7 +270,6 @@ pub fn Review(props: &Props) -> Html {
                         { grid }
                         if may_edit { { add.notice.clone() } }
                         if !is_writing { <Unchecked {persona} checks={checks.clone()} may_chat={may_edit && !lacks_account && !writer.is_local_only} /> }
-                        <div id={LIST_PLACE}></div>
                     </div>
                     if has_grid { { writing.below.clone() } }
                     if !posts.is_empty() && !lacks_account {

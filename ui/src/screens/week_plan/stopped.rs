@@ -16,6 +16,8 @@ pub struct Props {
     pub error: ApiError,
     /// The run that ended with it.
     pub run: Option<PlanRun>,
+    /// The posts are shown, and not the unwritten week with its own button.
+    pub has_posts: bool,
     pub onretry: Callback<()>,
     /// Goes on by copy and paste, where that is allowed.
     pub oncopy: Option<Callback<()>>,
@@ -25,25 +27,30 @@ pub struct Props {
 pub fn Stopped(props: &Props) -> Html {
     let texts = use_texts();
     let t = texts.unwritten_week;
-    let Props { persona, error, run, onretry, oncopy } = props;
-    let unfinished = run.as_ref().filter(|run| run.step.is_some() && 0 < run.done && run.done < run.total);
-    let report = match (error.model, unfinished) {
-        (Some(ModelFault::Cancelled), Some(run)) => {
+    let Props { persona, error, run, has_posts, onretry, oncopy } = props;
+    let counted = run.as_ref().filter(|run| run.total > 0);
+    let missing = counted.filter(|run| *has_posts && run.step.is_some() && run.done < run.total);
+    let missing = missing.map(|run| run.total - run.done);
+    let report = match error.model {
+        // a run that is stopped at once hasn't counted the free times yet
+        Some(ModelFault::Cancelled) if missing.is_some() || (*has_posts && counted.is_none()) => {
+            let label = missing.map_or_else(|| t.write_rest().to_owned(), |count| t.write_missing(count));
+            let said = missing.map_or_else(|| t.stopped_early().to_owned(), |count| t.stopped(count));
             let actions = html! {
                 <>
-                    <Button id="plan-write-missing" icon={Icon::Sparkle} onclick={onretry.reform(|_: MouseEvent| ())}>{ t.write_missing(run.total - run.done) }</Button>
+                    <Button id="plan-write-missing" icon={Icon::Sparkle} onclick={onretry.reform(|_: MouseEvent| ())}>{ label }</Button>
                     if let Some(oncopy) = oncopy {
                         <Button id="writer-copy" icon={Icon::Copy} onclick={oncopy.reform(|_: MouseEvent| ())}>{ texts.model_setup.copy_for_chat() }</Button>
                     }
                 </>
             };
-            html! { <Notice {actions}>{ t.stopped_after(run.done, run.total) }</Notice> }
+            html! { <Notice {actions}>{ said }</Notice> }
         }
         // stopping the writer, or having none, is no failure
-        (Some(ModelFault::Cancelled | ModelFault::NotChosen), _) => return Html::default(),
+        Some(ModelFault::Cancelled | ModelFault::NotChosen) => return Html::default(),
         _ => html! {
             <>
-                if let Some(run) = unfinished { <p>{ t.stopped_after(run.done, run.total) }{ " " }{ t.retry_writes_missing() }</p> }
+                if let Some(count) = missing { <p>{ t.stopped(count) }{ " " }{ t.retry_writes_missing() }</p> }
                 <WriterFailure error={error.clone()} persona={Some(*persona)} purpose={Purpose::Week} retry_id="plan-write-missing"
                     onretry={onretry.clone()} oncopy={oncopy.clone()} />
             </>

@@ -20,11 +20,10 @@ use crate::platform;
 
 /// Characters of a wish in the name of its button.
 const NAMED_MAX: usize = 60;
-const CHAT_STEPS: &str = "plan-changes";
 
-/// Whether the posts have a field for a chat's answer below them.
+/// Whether the posts have a field for a chat's answer below them, even if it is folded.
 pub fn is_chat_shown() -> bool {
-    platform::document().is_some_and(|document| document.get_element_by_id(CHAT_STEPS).is_some())
+    platform::document().and_then(|page| page.query_selector(".notes-box[data-chat='true']").ok()?).is_some()
 }
 
 pub fn remove_label(change: &PostChange, texts: &'static Texts) -> String {
@@ -101,7 +100,7 @@ pub fn WishChat(props: &ChatProps) -> Html {
     let is_copied = copied.is_some();
     html! {
         <>
-            <div id={CHAT_STEPS} data-copied={is_copied.to_string()}>
+            <div id="plan-changes" data-copied={is_copied.to_string()}>
                 <div class="unwritten-head">
                     if is_copied { <span class="step-mark done"><Glyph icon={Icon::Check} /></span> } else { <span class="step-mark now">{ "1" }</span> }
                     <Button id="plan-copy-changes" class="grow" look={if is_copied { Look::Plain } else { Look::Go }} icon={Icon::Copy} onclick={changes.copy.reform(|_: MouseEvent| ())}>

@@ -313,7 +313,7 @@ pub fn use_writing(
             platform::focus_when_drawn(COPY);
         });
         let onretry = fill.reform(move |()| (from, DraftedBy::Writer));
-        html! { <Stopped {persona} error={error.clone()} {run} {onretry} oncopy={may_chat.then_some(oncopy)} /> }
+        html! { <Stopped {persona} error={error.clone()} {run} has_posts={!is_shown} {onretry} oncopy={may_chat.then_some(oncopy)} /> }
     });
     // an undo takes the drafts away, and then the remarks no longer hold
     let is_written = |post: &PostId| drafts.iter().any(|draft| draft.post == *post && draft.model.is_some());
@@ -341,8 +341,8 @@ pub fn use_writing(
             if let Some(shortfall) = shortfall.filter(|_| is_idle) {
                 <Notice>{ if shortfall == Shortfall::NoTopics { t.few_topics() } else { t.no_more_slots() } }</Notice>
             }
-            if let Some(connected) = connected.filter(|_| is_idle && has_finished) {
-                <WeeklyOffer {persona} writer={connected.name().to_owned()} />
+            if let Some(connected) = connected.filter(|_| is_idle) {
+                <WeeklyOffer {persona} writer={connected.name().to_owned()} {has_finished} />
             }
         </>
     };

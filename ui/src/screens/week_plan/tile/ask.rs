@@ -59,7 +59,7 @@ pub fn Ask(props: &Props) -> Html {
             <span class="planned-ask-room">
                 <button ref={anchor.clone()} type="button" class="planned-ask" aria-label={t.ask()} title={t.ask()} aria-haspopup="dialog"
                     aria-expanded={is_open.to_string()} disabled={props.disabled} onclick={show.reform(|_: MouseEvent| true)}>
-                    <Glyph icon={Icon::Sparkle} /><span class="planned-ask-long">{ t.ask() }</span><span class="planned-ask-short cut">{ t.ask_short() }</span>
+                    <Glyph icon={Icon::Sparkle} /><span class="planned-ask-long">{ t.ask() }</span><span class="planned-ask-short">{ t.ask_short() }</span>
                 </button>
             </span>
             if *is_open {

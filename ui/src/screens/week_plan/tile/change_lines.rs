@@ -140,6 +140,16 @@ fn just_offered(attempt: Option<&Attempt>) -> Option<DocumentId> {
     made.changes.iter().find(|change| matches!(change.state, ChangeState::Offered { .. })).map(|change| change.id)
 }
 
+fn reveal_failure(post: PostId) {
+    let failure = format!("#{} .planned-failure", element_id(post));
+    platform::after_frame(move || {
+        platform::document()
+            .and_then(|page| page.query_selector(&failure).ok()?)
+            .iter()
+            .for_each(platform::scroll_near);
+    });
+}
+
 #[component]
 pub fn ChangeLines(props: &Props) -> Html {
     let toaster = use_toaster();
@@ -179,10 +189,15 @@ pub fn ChangeLines(props: &Props) -> Html {
         }
         _ => all(),
     };
+    let has_failed = attempt.is_some_and(|attempt| matches!(attempt.outcome, Outcome::Failed(_)));
+    use_effect_with((has_failed, waits), move |(has_failed, _)| {
+        if *has_failed && !platform::is_typing() {
+            reveal_failure(post);
+        }
+    });
     // a failure goes with its wish, once that is removed or a chat has answered it
     use_effect_with(waits, {
         let dismiss = changes.dismiss.clone();
-        let has_failed = attempt.is_some_and(|attempt| matches!(attempt.outcome, Outcome::Failed(_)));
         move |waits| {
             if has_failed && !waits {
                 dismiss.emit(Some(post));
