@@ -277,7 +277,7 @@ fn a_week_starts_with_trends_that_fit() {
         json!({ "text": { "name": "Early", "persona": null, "accounts": [], "zone": "UTC", "slots": slots } }),
     );
     let first_post = |view: &Value| {
-        scene.ask("plan_week", json!({ "persona": view["persona"]["id"], "outline_only": true }))["posts"][0].take()
+        scene.ask("plan_week", json!({ "persona": view["persona"]["id"], "outline_only": true }))["posts"][0].clone()
     };
     let firsts: Vec<Value> = personas.as_array().unwrap().iter().map(first_post).collect();
     assert!(firsts.iter().any(|post| post["topic"].is_string() && post["idea"].is_null()), "{firsts:?}");

@@ -36,7 +36,7 @@ fn write(scene: &Scene) -> Value {
 }
 
 fn run(scene: &Scene) -> Value {
-    scene.ask("list_planned_drafts", json!({}))["runs"][0].take()
+    scene.ask("list_planned_drafts", json!({}))["runs"][0].clone()
 }
 
 fn texts(scene: &Scene) -> Vec<Value> {
