@@ -214,7 +214,7 @@ fn a_website_and_a_sign_in_give_a_scheduled_week_in_at_most_eight_actions_with_n
 
     // one click gives the consent and turns the rule on
     let has_consent = || window.call("get_assistant", &json!({}))["writer"]["background"].take();
-    let is_weekly = || window.call("list_automations", &json!({}))["automations"][0]["text"]["enabled"].take();
+    let is_weekly = || window.call("list_automations", &json!({}))["automations"][0]["text"]["enabled"].clone();
     assert_eq!(json!([has_consent(), is_weekly()]), json!([false, null]));
     window.script("document.body.id = 'before'; location.reload()", &[]);
     shows(window, "body:not(#before) #plan-weekly", 1);
