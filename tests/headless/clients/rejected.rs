@@ -24,7 +24,7 @@ const WITHOUT_A_ROW: &[&str] = &[
     make_reel remove_reel delete_service_originals
     change_slide redraw_cards settle_merge settle_refused correct_outdated_post fix_plan_warning save_news delete_news add_account_to_drafts
     correct_item delete_note post_as_typed import_second_reading take_last_look confirm_plan_warning
-    answer_reel_question",
+    answer_reel_question set_plan_settings",
     // They edit a draft and sign it off in the same way (`assistant/post_changes.rs`).
     "ask_for_change carry_out_changes accept_post_change",
     // It takes only a draft without accounts, which can't go out.
