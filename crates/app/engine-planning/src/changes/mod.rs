@@ -46,7 +46,7 @@ async fn undo(call: &Call, command: Undo) -> Result<(), ApiError> {
         return if Box::pin(undo_in_inbox(&call.engine, command.undo)).await? { Ok(()) } else { Err(too_late()) };
     }
     for step in stacks.steps(command.undo) {
-        undo_step(call, &stacks, step).await?;
+        Box::pin(undo_step(call, &stacks, step)).await?;
     }
     Ok(())
 }
@@ -55,14 +55,12 @@ async fn undo(call: &Call, command: Undo) -> Result<(), ApiError> {
 ///
 /// # Errors
 /// The log can't be read.
-#[boxed::boxed]
 pub async fn grouped_undos(engine: &Engine) -> Result<BTreeMap<Key, u64>, ApiError> {
     let stack = stacks(engine).await?.undo;
     let newest = BTreeMap::from_iter(stack.iter().filter_map(|known| Some((known.group?, known.change.undo))));
     Ok(stack.iter().filter_map(|known| Some((known.about?, *newest.get(&known.group?)?))).collect())
 }
 
-#[boxed::boxed]
 async fn undo_step(call: &Call, stacks: &Stacks, step: u64) -> Result<(), ApiError> {
     // the last batch of an import comes last, so an undo that is interrupted can be repeated
     let known = stacks.undo.iter().find(|known| known.change.undo == step);
