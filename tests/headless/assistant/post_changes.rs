@@ -126,6 +126,17 @@ fn a_wish_survives_a_restart_and_its_rewrite_keeps_the_rest_and_is_undone() {
 }
 
 #[test]
+fn a_subject_that_the_owner_names_is_no_repeat() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    write_week(laptop);
+    wish(laptop, &drafts(laptop)[0], json!({ "words": "make it about sliced rye" }));
+    let text = "Ask for it sliced, and breakfast is half done. The seeded rye costs £5.20.";
+    let rewrite = json!({ "new_topic": true, "title": "Sliced rye", "text": text, "support": [PRICE, "sliced rye"] });
+    assert_eq!(json!([answer(laptop, rewrite)["doubtful"], states(laptop)]), json!([[], ["done"]]));
+}
+
+#[test]
 fn what_the_owner_states_is_true_for_that_post_and_its_card_follows() {
     let scene = Scene::bare();
     let laptop = &scene.laptop;

@@ -62,7 +62,9 @@ impl Planner {
         let Some(completed) = case.complete(&week, outcome, stated(entry, case)) else { return Ok(None) };
         let old = &entry.proposal;
         let repeats = old.problems.iter().any(|problem| matches!(problem, Problem::TooSimilar { .. }));
-        week.posted.retain(|(_, topic)| !completed.keeps_topic || (repeats && *topic != old.topic));
+        // a subject that the owner has named is no repeat
+        let is_writers_choice = !completed.keeps_topic && completed.stated.cited.is_empty();
+        week.posted.retain(|(_, topic)| is_writers_choice || (completed.keeps_topic && repeats && *topic != old.topic));
 
         // without its draft, because a wish may change even the owner's own words
         let place = Place { entry: None, ..entry.clone().into() };
