@@ -33,6 +33,7 @@ search-again = Erneut suchen
 no-other-running = Es läuft kein anderes Modell. Starten Sie eines in Ollama, LM Studio oder llama-server.
 short-context = Sein Kontext fasst offenbar nur { $tokens } Tokens, zu wenig für eine Woche. Erhöhen Sie die Kontextlänge dort, wo es läuft.
 finish-in-browser = Machen Sie im Browser weiter …
+service-unreachable = { $service } ist nicht erreichbar. Prüfen Sie, ob Sie online sind, oder versuchen Sie es später erneut.
 sign-in-unreachable = Die Anmeldung ist fehlgeschlagen, weil { $service } nicht erreichbar ist. Prüfen Sie, ob Sie online sind, oder versuchen Sie es später erneut.
 other-account = Anderes Konto verwenden
 paste-instead = Stattdessen kopieren und einfügen

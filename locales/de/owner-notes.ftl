@@ -15,6 +15,7 @@ posted = Entwurf mit Ihren Worten hinzugefügt.
 remove = „{ $words }“ entfernen
 removed = Entfernt.
 removed-post-stays = Entfernt. Der Beitrag dazu bleibt und wartet als Entwurf auf Sie, falls er nicht schon veröffentlicht ist.
+removed-setting-stays = Entfernt. Die Einstellung bleibt. Sie können sie oben in Ihrer Woche ändern.
 offer = Angebot
 closure = Geschlossen
 event = Veranstaltung

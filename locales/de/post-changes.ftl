@@ -22,6 +22,11 @@ remove = Wunsch „{ $wish }“ entfernen
 removed = Wunsch entfernt.
 declined = Nicht erledigt: { $reason }
 offered = Eine neue Fassung ist fertig
+offers-wait =
+    { $count ->
+        [one] Eine neue Fassung wartet auf Sie. Wählen Sie beim Beitrag „Vergleichen“.
+       *[other] { $count } neue Fassungen warten auf Sie. Wählen Sie bei den Beiträgen „Vergleichen“.
+    }
 compare = Vergleichen
 old = Jetzt
 new-version = Neue Fassung

@@ -38,6 +38,8 @@ no-other-running = No other model is running. Start one in Ollama, LM Studio or 
 short-context = Its context seems to hold only { $tokens } tokens, too few for a week. Raise the context length where it runs.
 finish-in-browser = Finish in your browser…
 # $service (String)
+service-unreachable = { $service } can’t be reached. Check that you’re online, or try again later.
+# $service (String)
 sign-in-unreachable = Couldn’t sign in, because { $service } can’t be reached. Check that you’re online, or try again later.
 other-account = Use another account
 paste-instead = Copy and paste instead

@@ -18,6 +18,7 @@ posted = Added a draft in your words.
 remove = Remove “{ $words }”
 removed = Removed.
 removed-post-stays = Removed. Its post stays, and waits for you as a draft unless it is published.
+removed-setting-stays = Removed. What it set stays. You can change that at the top of your week.
 offer = Offer
 closure = Closed
 event = Event

@@ -28,6 +28,12 @@ removed = Wish removed.
 # $reason (String)
 declined = Not done: { $reason }
 offered = A new version is ready
+# $count (Number)
+offers-wait =
+    { $count ->
+        [one] A new version waits for you. Choose Compare on its post.
+       *[other] { $count } new versions wait for you. Choose Compare on their posts.
+    }
 compare = Compare
 old = Now
 new-version = New version

@@ -9,7 +9,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::sign_in::SignIn;
-use super::suggestion::{destination, failure};
+use super::suggestion::{destination, failure_saying};
 use super::who_writes::WhoWrites;
 use crate::backend::{call, use_query};
 use crate::components::{Button, Icon, Look, Notice, NoticeTone};
@@ -283,6 +283,12 @@ pub fn WriterFailure(props: &FailureProps) -> Html {
     let oncopy = props.oncopy.clone().filter(|_| !writer.is_local_only);
     let service = assistant.and_then(|it| super::sign_in::service_of(it.writer.as_ref()?.way));
     let fault = props.error.model;
+    let words = match writer.who.connected() {
+        Some(connected) if service.is_some() && fault == Some(ModelFault::Unreachable) => {
+            t.service_unreachable(connected.name())
+        }
+        _ => texts.error(&props.error),
+    };
     let signs_in = matches!(fault, Some(ModelFault::LoginEnded | ModelFault::PlanNotGranted));
     let carry_on = {
         let onretry = props.onretry.clone();
@@ -293,7 +299,7 @@ pub fn WriterFailure(props: &FailureProps) -> Html {
     let change = move |_: MouseEvent| writer.change(carry_on.clone());
     html! {
         <div class="stack writer-failure">
-            { failure(&props.error, texts) }
+            { failure_saying(&words, &props.error, texts) }
             <div class="row wrap">
                 if fault == Some(ModelFault::PlanLimit) { { usage_button(&toaster) } }
                 if signs_in {

@@ -2,6 +2,7 @@
 
 use std::cell::RefCell;
 
+use contract::post_changes::ChangeState;
 use contract::week_brief::{ImportWeekPlan, WeekImported};
 use contract::week_plan::PlannedDraftView;
 use contract::{ApiError, Code, Tag};
@@ -77,13 +78,19 @@ pub fn use_answer(persona: PersonaId, takes_pastes: bool, ondone: Callback<bool>
                 let done = result?;
                 let is_rewrite = |post: &PostId| done.changes.iter().any(|change| change.post == *post);
                 let t = texts.post_changes;
+                let offers = done.changes.iter().filter(|one| matches!(one.state, ChangeState::Offered { .. })).count();
                 let say = |said: String| toaster.done_in_steps(t.with_removed(said, &done.removed), &done.undo);
+                let and_offers = |said: String| match offers {
+                    0 => said,
+                    _ => format!("{said} {}", t.offers_wait(offers)),
+                };
                 match done.added.len() {
+                    0 if offers > 0 => say(t.offers_wait(offers)),
                     0 if !done.removed.is_empty() => say(t.message_read().to_owned()),
                     0 if done.unchanged > 0 => toaster.say(texts.week_plan.chat_unchanged()),
                     0 => {}
-                    changed if done.added.iter().all(is_rewrite) => say(t.posts_changed(changed)),
-                    added => say(texts.week_plan.chat_added(added)),
+                    changed if done.added.iter().all(is_rewrite) => say(and_offers(t.posts_changed(changed))),
+                    added => say(and_offers(texts.week_plan.chat_added(added))),
                 }
                 text.set(String::new());
                 imported.set(Some(done));

@@ -21,7 +21,7 @@ use super::tile::picture::{Pictures, use_pictures};
 use super::tile::reel;
 use super::tile::time::PostTime;
 use super::tile::versions::SettleVersions;
-use super::warnings::{Warning, marked};
+use super::warnings::{Warning, distinct, marked};
 use crate::backend::{use_query, use_query_if};
 use crate::components::{Button, Glyph, Icon, Menu, MenuItem, Status, UnlessPosted, networks};
 use crate::files::{files_of, hang_over};
@@ -185,7 +185,8 @@ pub fn Card(props: &Props) -> Html {
 
     let checks = props.checks.as_ref();
     let warnings = checks.map(|checks| checks.warnings.as_slice()).unwrap_or_default();
-    let (confirmed, open): (Vec<&PlanWarning>, Vec<&PlanWarning>) = warnings.iter().partition(|one| one.confirmed);
+    let (confirmed, open): (Vec<&PlanWarning>, Vec<&PlanWarning>) =
+        distinct(warnings, texts).into_iter().partition(|one| one.confirmed);
     let wrong: Vec<String> = open.iter().filter_map(|warning| warning.words.clone()).collect();
     let warning = |warning: &&PlanWarning| {
         let on_card = checks.zip(warning.words.as_ref()).is_some_and(|(checks, words)| checks.on_card.contains(words));

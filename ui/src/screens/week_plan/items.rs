@@ -18,7 +18,7 @@ use crate::backend::{Action, use_action, use_query, use_query_if};
 use crate::components::{Button, Glyph, Icon, IconButton, Look, Row, To, Urgency};
 use crate::frame::context::{Toaster, use_frame};
 use crate::frame::team::use_team;
-use crate::i18n::use_texts;
+use crate::i18n::{Texts, use_texts};
 use crate::platform;
 use crate::route::Route;
 use crate::screens::questions::refusal;
@@ -65,6 +65,11 @@ pub fn Chips(props: &Props) -> Html {
     }
 }
 
+/// What is said once the item is removed.
+pub fn removal(item: &ItemView, texts: &'static Texts) -> &'static str {
+    if item.sets.is_empty() { texts.owner_notes.removed() } else { texts.owner_notes.removed_setting_stays() }
+}
+
 /// A chip's buttons that run a command at once.
 struct Buttons<'a> {
     id: DocumentId,
@@ -74,7 +79,7 @@ struct Buttons<'a> {
 }
 
 impl Buttons<'_> {
-    fn remove(&self, words: &str) -> Html {
+    fn remove(&self, words: &str, removed: &'static str) -> Html {
         let t = self.toaster.texts.owner_notes;
         let id = self.id;
         let action = self.action.clone();
@@ -84,7 +89,7 @@ impl Buttons<'_> {
             let toaster = toaster.clone();
             let ondone = ondone.clone();
             action.run(DeleteNote { id }, move |deleted| {
-                let said = if deleted.remaining.is_some() { t.removed_post_stays() } else { t.removed() };
+                let said = if deleted.remaining.is_some() { t.removed_post_stays() } else { removed };
                 toaster.done_in_steps(said, &deleted.undo);
                 ondone.emit(());
             });
@@ -142,7 +147,7 @@ fn NoteChip(props: &NoteProps) -> Html {
             </div>
             if props.may_change {
                 <div class="row wrap sm"><Button onclick={show.reform(|_: MouseEvent| true)}>{ t.post_as_typed() }</Button></div>
-                { buttons.remove(&note.text) }
+                { buttons.remove(&note.text, t.removed()) }
             }
             if let Some(error) = action.error() { { refusal(error, texts) } }
             if *is_posting {
@@ -237,7 +242,7 @@ fn ItemChip(props: &ItemProps) -> Html {
             </button>
             { days }
             if !props.contradicted.is_empty() { <p class="row wrap sm">{ texts.questions.news_contradicts() }{ for posts }</p> }
-            if props.may_change { { buttons.remove(&item.text) } }
+            if props.may_change { { buttons.remove(&item.text, removal(item, texts)) } }
             if let Some(error) = action.error() { { refusal(error, texts) } }
             if *is_editing { <ItemDialog item={item.clone()} onclose={is_editing.setter().to_callback().reform(|()| false)} /> }
         </li>

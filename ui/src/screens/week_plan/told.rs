@@ -7,6 +7,7 @@ use domain::id::PersonaId;
 use yew::prelude::*;
 
 use super::item_form::ItemDialog;
+use super::items::removal;
 use crate::backend::{use_action, use_query};
 use crate::components::{Icon, IconButton};
 use crate::frame::context::use_frame;
@@ -47,11 +48,12 @@ pub fn use_own_rules(persona: PersonaId) -> OwnRules {
     let mut rows = Vec::new();
     for item in told.items.iter().filter(|item| item.kind == ItemKind::Instruction) {
         let id = item.id;
+        let said = removal(item, texts);
         let action = action.clone();
         let toaster = toaster.clone();
         let onremove = Callback::from(move |_: MouseEvent| {
             let toaster = toaster.clone();
-            action.run(DeleteNote { id }, move |deleted| toaster.done_in_steps(t.removed(), &deleted.undo));
+            action.run(DeleteNote { id }, move |deleted| toaster.done_in_steps(said, &deleted.undo));
         });
         let edited = item.clone();
         let onedit = edit.reform(move |_: MouseEvent| Some(edited.clone()));

@@ -1,5 +1,7 @@
 //! A planned draft's warnings, each with what settles it, and its marked words.
 
+use std::collections::BTreeSet;
+
 use contract::facts::ContradictionKind;
 use contract::plan_warnings::{Cause, ConfirmPlanWarning, FixPlanWarning, PictureFix, PlanWarning, Why};
 use contract::posts::ImageSize;
@@ -35,6 +37,12 @@ fn sentence(warning: &PlanWarning, texts: &'static Texts) -> String {
         Why::Meaning { reason } => t.meaning(words, reason),
         Why::Picture { slide, reason, .. } => t.picture(slide + 1, reason),
     }
+}
+
+/// Without those that read the same and are settled together, as with a price in the caption and on the card.
+pub fn distinct<'a>(warnings: &'a [PlanWarning], texts: &'static Texts) -> Vec<&'a PlanWarning> {
+    let mut seen = BTreeSet::new();
+    warnings.iter().filter(|one| seen.insert((sentence(one, texts), one.words.clone(), one.fix.clone()))).collect()
 }
 
 /// The button that applies the fix.

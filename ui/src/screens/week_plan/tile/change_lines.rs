@@ -140,11 +140,11 @@ fn just_offered(attempt: Option<&Attempt>) -> Option<DocumentId> {
     made.changes.iter().find(|change| matches!(change.state, ChangeState::Offered { .. })).map(|change| change.id)
 }
 
-fn reveal_failure(post: PostId) {
-    let failure = format!("#{} .planned-failure", element_id(post));
+fn reveal(post: PostId, part: &str) {
+    let selector = format!("#{} {part}", element_id(post));
     platform::after_frame(move || {
         platform::document()
-            .and_then(|page| page.query_selector(&failure).ok()?)
+            .and_then(|page| page.query_selector(&selector).ok()?)
             .iter()
             .for_each(platform::scroll_near);
     });
@@ -189,10 +189,15 @@ pub fn ChangeLines(props: &Props) -> Html {
         }
         _ => all(),
     };
+    use_effect_with(changes.is_connected && changes.job(Some(post)).is_some(), move |is_running| {
+        if *is_running {
+            reveal(post, ".planned-change.running");
+        }
+    });
     let has_failed = attempt.is_some_and(|attempt| matches!(attempt.outcome, Outcome::Failed(_)));
     use_effect_with((has_failed, waits), move |(has_failed, _)| {
         if *has_failed && !platform::is_typing() {
-            reveal_failure(post);
+            reveal(post, ".planned-failure");
         }
     });
     // a failure goes with its wish, once that is removed or a chat has answered it
