@@ -118,8 +118,9 @@ fn a_wish_survives_a_restart_and_its_rewrite_keeps_the_rest_and_is_undone() {
     assert_eq!(paste(laptop, rewrite)["unchanged"], 1);
     assert_eq!(drafts(laptop), after);
     undo(laptop, &done);
-    assert_eq!(drafts(laptop), before);
+    assert_eq!(json!([drafts(laptop), states(laptop)]), json!([before, []]));
 
+    wish(laptop, &before[0], json!("shorter"));
     answer(laptop, json!({ "text": SHORT }));
     assert_eq!(scene.ask("import_week_plan", json!({ "text": answered }))["added"], json!([]));
     assert_eq!(caption(laptop, &before[0]), SHORT, "no plan replaces what the owner asked for");
@@ -145,11 +146,12 @@ fn what_the_owner_states_is_true_for_that_post_and_its_card_follows() {
     let facts = scene.ask("list_facts", json!({}));
     let stated = json!({ "words": "the price is 6 now" });
     let mut post = json!({ "text": "Our seeded rye is £6.", "support": [PRICE, "the price is 6 now"] });
-    wish(laptop, &before[0], stated);
+    wish(laptop, &before[0], stated.clone());
     let stale = answer(laptop, post.clone());
     assert_eq!(list(&stale["doubtful"]).len(), 1, "its card still has the old price");
     undo(laptop, &stale);
 
+    wish(laptop, &before[0], stated);
     post["card"] = json!({ "headline": "Seeded rye", "price": "£6" });
     answer(laptop, post);
     let now = drafts(laptop).remove(0);
@@ -168,8 +170,8 @@ fn an_invented_price_and_a_wishs_own_words_hold_the_rewrite() {
     let scene = Scene::bare();
     let laptop = &scene.laptop;
     write_week(laptop);
-    wish(laptop, &drafts(laptop)[0], json!({ "words": "make it sound less formal" }));
     for text in ["Our seeded rye is £4.10.", "Make it sound less formal: our seeded rye is £5.20."] {
+        wish(laptop, &drafts(laptop)[0], json!({ "words": "make it sound less formal" }));
         let done = answer(laptop, json!({ "text": text }));
         assert_eq!(schedule(laptop, &drafts(laptop)[..1])["scheduled"], json!([]), "{text}");
         undo(laptop, &done);
@@ -187,14 +189,16 @@ fn an_edited_draft_is_rewritten_but_a_later_edit_only_gets_an_offer() {
     wish(laptop, &rye, json!("shorter"));
     let asked = request(laptop);
     assert!(asked.contains("My own rye"));
-    let rewrite = json!([{ "rewrite": labels(&asked)[0], "text": "Rye for £5.20. It keeps for 9 days." }]);
-    let done = paste(laptop, rewrite.clone());
+    let rewrite = |asked: &str| json!([{ "rewrite": labels(asked)[0], "text": "Rye for £5.20. It keeps for 9 days." }]);
+    let done = paste(laptop, rewrite(&asked));
     assert_eq!(json!([done["added"], done["doubtful"]]), json!([[rye["post"]], []]));
     undo(laptop, &done);
     assert_eq!(drafts(laptop), edited);
 
+    wish(laptop, &rye, json!("shorter"));
+    let asked = request(laptop);
     edit(laptop, &rye, "Typed meanwhile.");
-    paste(laptop, rewrite);
+    paste(laptop, rewrite(&asked));
     assert_eq!(caption(laptop, &rye), "Typed meanwhile.");
     let offer = changes(laptop).remove(0);
     assert_eq!(offer["state"]["rewrite"]["replaces_edit"], true);
@@ -329,6 +333,9 @@ fn a_note_that_asks_for_fewer_posts_leaves_the_draft_of_its_later_wish() {
         let gone = Vec::from_iter(before.iter().map(|draft| &draft["post"]).filter(|post| !left.contains(post)));
         assert_eq!(json!(done["removed"].as_array().cloned().unwrap_or_default()), json!(gone));
         assert_eq!(scene.ask("list_notes", json!({}))["notes"], json!([]));
+        assert_eq!(list(&done["undo"]).len(), 1);
+        undo(laptop, &done);
+        assert_eq!(json!([drafts(laptop).len(), states(laptop)]), json!([before.len(), []]));
     }
 }
 
@@ -353,6 +360,29 @@ fn one_undo_takes_a_whole_change_back_after_a_restart() {
     assert_eq!(json!([caption(laptop, &before[0]), states(laptop)]), json!([SHORT, ["done"]]));
     scene.ask("undo", json!({ "undo": changes(laptop)[0]["undo"] }));
     assert_eq!(drafts(laptop), before);
+}
+
+#[test]
+fn a_post_offers_its_undo_only_as_a_draft_that_was_changed_alone() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    write_week(laptop);
+    let before = drafts(laptop);
+    for draft in &before {
+        wish(laptop, draft, json!("shorter"));
+    }
+    let both = labels(&request(laptop));
+    let knots = "Each bun is knotted by hand.";
+    let done = paste(laptop, json!([{ "rewrite": both[0], "text": SHORT }, { "rewrite": both[1], "text": knots }]));
+    assert!(list(&done["undo"]).len() == 1 && changes(laptop).iter().all(|change| change["undo"].is_null()));
+    undo(laptop, &done);
+    assert_eq!(drafts(laptop), before);
+
+    wish(laptop, &before[0], json!("shorter"));
+    answer(laptop, json!({ "text": SHORT }));
+    assert!(changes(laptop)[0]["undo"].is_u64());
+    schedule(laptop, &drafts(laptop)[..1]);
+    assert_eq!(json!([states(laptop), changes(laptop)[0]["undo"]]), json!([["done"], null]));
 }
 
 #[test]
@@ -444,16 +474,18 @@ fn a_wishs_new_price_needs_no_citation_and_its_old_one_is_held() {
     let scene = Scene::bare();
     let laptop = &scene.laptop;
     write_week(laptop);
-    wish(laptop, &drafts(laptop)[0], json!({ "words": "it went up to £5.60, the menu still says 5.20" }));
+    let raised = json!({ "words": "it went up to £5.60, the menu still says 5.20" });
     let priced = |text: &str, card: &str| {
         let text = format!("Our seeded rye is {text}.");
         json!({ "text": text, "card": { "headline": "Seeded rye", "price": card } })
     };
     for (text, card) in [("£5.20", "£5.20"), ("£5.60", "£5.20"), ("£5.90", "£5.90")] {
+        wish(laptop, &drafts(laptop)[0], raised.clone());
         let done = answer(laptop, priced(text, card));
         assert_eq!(list(&done["doubtful"]).len(), 1, "{text} {card}");
         undo(laptop, &done);
     }
+    wish(laptop, &drafts(laptop)[0], raised);
     assert_eq!(answer(laptop, priced("£5.60", "£5.60"))["doubtful"], json!([]));
     let alt = drafts(laptop)[0]["image"]["alt"].as_str().unwrap().to_owned();
     assert!(alt.contains("£5.60") && alt.ends_with(LOAF), "{alt}");
@@ -478,7 +510,7 @@ fn a_wish_may_take_another_posts_photo_and_says_what_it_left_undone() {
     let expected = [json!({ "kind": "done" }), json!({ "kind": "declined", "reason": reason })];
     assert!(told.len() == 2 && expected.iter().all(|state| told.contains(state)), "{told:?}");
     undo(laptop, &done);
-    assert_eq!(json!([drafts(laptop), states(laptop)]), json!([before, ["waiting"]]));
+    assert_eq!(json!([drafts(laptop), states(laptop)]), json!([before, []]));
 }
 
 #[test]
@@ -509,14 +541,15 @@ fn a_connected_writer_gets_a_failed_rewrite_back_once() {
     connect_writer(&scene);
     let reply = |text: &str| json!({ "text": text, "support": [PRICE] }).to_string();
     let wrong = "Our seeded rye is £4.10.";
-    for (second, problems) in [(SHORT, 0), (wrong, 1)] {
+    for (second, contradictions) in [(SHORT, 0), (wrong, 1)] {
         scene.model.take_requests();
         scene.model.will_say(&[&reply(wrong), &reply(second)]);
         let made = wish(laptop, &rye, json!("shorter"));
         let requests = scene.model.take_requests();
         assert!(requests.len() == 2 && String::from_utf8_lossy(&requests[1].body).contains("checked your changes"));
         assert_eq!(caption(laptop, &rye), second);
-        assert_eq!(list(&drafts(laptop)[0]["problems"]).len(), problems);
+        let now = drafts(laptop).remove(0);
+        assert_eq!(json!([now["problems"], list(&now["contradictions"]).len()]), json!([[], contradictions]));
         undo(laptop, &made);
     }
 }

@@ -2,7 +2,7 @@
 
 mod edits;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use contract::changes::{Change, ChangeKind, Changes, ListChanges, Undo};
 use contract::{ApiError, Code};
@@ -51,13 +51,19 @@ async fn undo(call: &Call, command: Undo) -> Result<(), ApiError> {
     Ok(())
 }
 
-/// For each record that a change of several steps has written: the number that undoes the newest such change.
+/// For each record that a change of several steps has written: the number that undoes the newest such change. A change that
+/// edited several posts is left out.
 ///
 /// # Errors
 /// The log can't be read.
 pub async fn grouped_undos(engine: &Engine) -> Result<BTreeMap<Key, u64>, ApiError> {
     let stack = stacks(engine).await?.undo;
-    let newest = BTreeMap::from_iter(stack.iter().filter_map(|known| Some((known.group?, known.change.undo))));
+    let mut newest = BTreeMap::from_iter(stack.iter().filter_map(|known| Some((known.group?, known.change.undo))));
+    newest.retain(|group, _| {
+        let edits =
+            stack.iter().filter(|known| known.group == Some(*group) && known.change.kind == ChangeKind::EditPost);
+        BTreeSet::from_iter(edits.map(|known| known.about)).len() <= 1
+    });
     Ok(stack.iter().filter_map(|known| Some((known.about?, *newest.get(&known.group?)?))).collect())
 }
 
@@ -302,6 +308,8 @@ fn known(entry: LoggedChange) -> Option<Known> {
         "move_idea" => ChangeKind::MoveIdea,
         "delete_idea" => ChangeKind::DeleteIdea,
         "draft_idea" => ChangeKind::DraftIdea,
+        // a rewrite frees its post's idea with these two
+        "undraft_idea" | "restore_post" if entry.group.is_some() => ChangeKind::EditIdea,
         "add_column" => ChangeKind::AddColumn,
         "rename_column" => ChangeKind::RenameColumn,
         "move_column" => ChangeKind::MoveColumn,

@@ -30,7 +30,10 @@ pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&st
     check_accounts(call, &accounts)?;
 
     let mut answer = steps::parse(engine, persona, text, &model).await?;
-    let result = import_answer(call, persona, &accounts, &mut answer, label).await?;
+    let mut result = import_answer(call, persona, &accounts, &mut answer, label).await?;
+    if answer.plan.is_about_changes() {
+        result.undo = changes::as_one(engine, &result.undo).await?;
+    }
     if !result.added.is_empty() {
         Run::of(engine, persona).settle();
     }

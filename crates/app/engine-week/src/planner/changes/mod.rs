@@ -31,7 +31,7 @@ use engine_core::errors::storage;
 use engine_planning::changes::grouped_undos;
 
 use self::request::{Notes, Request, label_single_post};
-pub(super) use self::store::take;
+pub(super) use self::store::{as_one, take};
 use self::wishes::{Stored, Wished};
 use super::import::import_answer;
 use super::news_import::store_items;
@@ -81,7 +81,7 @@ async fn ask_for_change(call: &Call, command: AskForChange) -> Result<ChangesMad
         made.changes = listed(engine, persona, &|_| true).await?;
         made.changes.retain(|change| change.post == post && change.state == ChangeState::Waiting);
     }
-    made.undo = store::as_one(engine, &made.undo).await?;
+    made.undo = as_one(engine, &made.undo).await?;
     Ok(made)
 }
 
@@ -94,6 +94,7 @@ async fn carry_out_changes(call: &Call, command: CarryOutChanges) -> Result<Chan
     let mut made = ChangesMade::default();
     let is_wanted = |wish: &Stored| command.everyones || wish.is_users(engine);
     carry_out(call, persona, &is_wanted, Notes::Read, &job, &mut made).await?;
+    made.undo = as_one(engine, &made.undo).await?;
     Ok(made)
 }
 
@@ -194,7 +195,9 @@ async fn listed(
     is_wanted: &(dyn Fn(DocumentId) -> bool + Sync),
 ) -> Result<Vec<PostChange>, ApiError> {
     let mut changes = Vec::new();
+    let mut drafts = Vec::new();
     for Wished { entry, wishes } in wishes::all(engine, persona).await? {
+        drafts.extend(entry.is_open().then_some(entry.post.id));
         let draft = &entry.post.draft;
         for stored in &wishes {
             let Some(wish) = stored.body.wish.clone().filter(|_| is_wanted(stored.id)) else { continue };
@@ -217,9 +220,11 @@ async fn listed(
             });
         }
     }
-    if changes.iter().any(|change| change.state == ChangeState::Done) {
+    // the old words would keep a post that was scheduled since from going out
+    let can_be_undone = |change: &PostChange| change.state == ChangeState::Done && drafts.contains(&change.post);
+    if changes.iter().any(can_be_undone) {
         let undos = grouped_undos(engine).await?;
-        for change in changes.iter_mut().filter(|change| change.state == ChangeState::Done) {
+        for change in changes.iter_mut().filter(|change| can_be_undone(change)) {
             change.undo = undos.get(&Key::Document(change.id)).copied();
         }
     }
@@ -294,7 +299,7 @@ async fn accept_post_change(call: &Call, command: AcceptPostChange) -> Result<Ch
     for done in &wishes {
         made.undo.splice(0..0, done.set(engine, State::Done { became: rewrite.proposal.hash }).await?);
     }
-    made.undo = store::as_one(engine, &made.undo).await?;
+    made.undo = as_one(engine, &made.undo).await?;
     made.changes = listed(engine, persona, &|id| wishes.iter().any(|done| done.id == id)).await?;
     Ok(made)
 }

@@ -7,6 +7,7 @@ use contract::assistant::Problem;
 use contract::many::ChangePosts;
 use contract::week_brief::WeekImported;
 use contract::week_plan::PlannedDraftView;
+use domain::document::Write;
 use domain::document::chosen_picture::ChosenPicture;
 use domain::document::planned_draft::{PlannedDraft, Proposal};
 use domain::document::post_wish::{PostWish, Rewrite, State};
@@ -14,7 +15,7 @@ use domain::id::{DocumentId, IdeaId, PersonaId, PostId};
 use domain::mutation::PostsChange;
 use domain::{Key, Mutation, Record, Reject};
 use engine_core::dispatch::Call;
-use engine_core::engine::Engine;
+use engine_core::engine::{Engine, History, Note};
 use engine_core::errors::storage;
 
 use super::request::case;
@@ -135,6 +136,12 @@ async fn take_one(
         }
     };
     for wish in wishes {
+        if matches!(state, State::Done { .. }) && wish.is_users(engine) {
+            // an undo goes back to this, because a waiting wish would keep the old post from being scheduled
+            let dropped = Write::edit(wish.id, &PostWish { state: State::Dropped, ..wish.body.clone() }, None);
+            let note = Note { history: History::Unlisted, ..Note::default() };
+            engine.mutate_noting(Mutation::WriteDocument(dropped), note).await?;
+        }
         steps.extend(wish.set(engine, state.clone()).await?);
     }
     if let Some((reason, wish)) = left_undone.zip(wishes.last()).filter(|_| !matches!(state, State::Declined { .. })) {
@@ -146,7 +153,7 @@ async fn take_one(
 }
 
 /// Makes one change of these steps, also after a restart. Returns its undo.
-pub(super) async fn as_one(engine: &Engine, steps: &[u64]) -> Result<Vec<u64>, ApiError> {
+pub(in crate::planner) async fn as_one(engine: &Engine, steps: &[u64]) -> Result<Vec<u64>, ApiError> {
     Ok(Vec::from_iter(engine.store.group_changes(steps).await.map_err(storage)?))
 }
 
