@@ -41,6 +41,11 @@ pub fn days_of(slots: &[When], first: Date, drafts: &[&PlannedDraftView]) -> Vec
         return (0..DAYS).map(|ahead| day(moved(first, ahead), None)).collect();
     }
     let mut days: Vec<Day> = slots.iter().map(|slot| day(slot.local.date(), Some(slot.local))).collect();
+    // the slot of a kept draft isn't free
+    let kept = drafts.iter().filter(|draft| draft.kept && draft.topic.is_own()).map(|draft| draft.when.local);
+    let in_week = kept.filter(|at| (first..moved(first, DAYS)).contains(&at.date()));
+    days.extend(in_week.map(|at| day(at.date(), Some(at))));
+    days.sort_by_key(|day| day.date);
     days.dedup_by_key(|day| day.date);
     days
 }

@@ -228,7 +228,10 @@ pub fn use_writing(
     });
 
     let is_untouched = |draft: &PlannedDraftView| draft.is_unwritten() && clients.state(draft.post).is_none();
-    let is_material = |draft: &PlannedDraftView| draft.topic.is_own() && is_untouched(draft);
+    // posting as typed keeps the draft, and the rest of the week is still unwritten
+    let is_material = |draft: &PlannedDraftView| {
+        draft.topic.is_own() && draft.model.is_none() && !draft.edited && clients.state(draft.post).is_none()
+    };
     let has_only_material = drafts.iter().all(|draft| is_material(draft));
     let ahead = || drafts.iter().filter(|draft| draft.at > clock.now && !is_material(draft));
     let awaits_review = ahead().any(|draft| clients.state(draft.post) != Some(ClientState::ChangesRequested));
