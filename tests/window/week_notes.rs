@@ -64,7 +64,7 @@ fn a_note_below_the_week_is_no_post_until_it_is_chosen_and_its_chip_is_corrected
         json!(["closure", "We have two new ovens.", [closed]])
     );
     inspect(window, "week-items");
-    window.button("Undo").click();
+    window.find("//button[contains(., 'Undo')][contains(.., 'Corrected.')]").click();
     // the item is the first of several steps
     window.see("Undone");
     until_is("the item", &before, PATIENCE, || first_item(window));

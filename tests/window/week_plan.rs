@@ -208,7 +208,8 @@ fn keys_act_on_the_focused_draft_and_stay_in_the_news_field() {
     by_id(window, "plan-back").click();
     shows(window, ".planned-post", planned.len());
     is_focused(window, &planned[1]);
-    shows(window, ".planned-post.kept", 1);
+    // that one, and the owner's own words
+    shows(window, ".planned-post.kept", 2);
 
     window.press(&[key::DELETE]);
     focus_matches(window, ".plan-why");
@@ -295,7 +296,8 @@ fn the_sample_has_a_planned_week_that_goes_to_approval() {
     window.press(&[key::ESCAPE]);
     shows(window, "dialog[open]", 0);
     by_id(window, "plan-schedule-all").click();
-    window.find("//*[@id='plan-outcome'][contains(., '7 posts are waiting for approval.')]");
+    // a change waits for the seventh
+    window.find("//*[@id='plan-outcome'][contains(., '6 posts are waiting for approval.')]");
     shows(window, ".planned-post:has(img)", 7);
     inspect(window, "week-plan-done");
 }

@@ -56,6 +56,7 @@ fn planning_again_shows_the_drafts_that_wait() {
     let Some(desk) = Desk::new() else { return };
     let window = &desk.open_past_welcome();
     plan_two_drafts(window);
+    window.call("choose_pasting", &json!({}));
     window.show("#/", ".planned-week");
     window.command("Plan my week");
     shows(window, ".planned-post", 2);
