@@ -64,6 +64,9 @@ const provider = new Provider(issuer, {
 })
 provider.on('grant.revoked', () => seen.revocations++)
 
+/**
+ * @param {string} token
+ */
 function resigned(token) {
   const [header, payload] = token.split('.')
   const claims = JSON.parse(Buffer.from(payload, 'base64url'))
@@ -89,7 +92,10 @@ provider.use(async (context, next) => {
   }
 })
 
-// Returns what OpenAI would refuse, or else changes the request into one of a registered client.
+/**
+ * Returns what OpenAI would refuse, or else changes the request into one of a registered client.
+ * @param {URLSearchParams} query
+ */
 function register(query) {
   seen.authorizations.push(Object.fromEntries(query))
   const isNew = query.get('client_id') === 'dynamic_agent_client'
@@ -105,6 +111,10 @@ function register(query) {
   query.set('prompt', 'consent')
 }
 
+/**
+ * @param {import('node:http').IncomingMessage} request
+ * @param {import('node:http').ServerResponse} response
+ */
 async function consent(request, response) {
   if (script.declines) return provider.interactionFinished(request, response, { error: 'access_denied' })
   const { params } = await provider.interactionDetails(request, response)
