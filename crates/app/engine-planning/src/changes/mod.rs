@@ -64,7 +64,8 @@ pub async fn grouped_undos(engine: &Engine) -> Result<BTreeMap<Key, u64>, ApiErr
             stack.iter().filter(|known| known.group == Some(*group) && known.change.kind == ChangeKind::EditPost);
         BTreeSet::from_iter(edits.map(|known| known.about)).len() <= 1
     });
-    Ok(stack.iter().filter_map(|known| Some((known.about?, *newest.get(&known.group?)?))).collect())
+    let groups = BTreeMap::from_iter(stack.iter().filter_map(|known| known.about.zip(known.group)));
+    Ok(groups.into_iter().filter_map(|(record, group)| Some((record, *newest.get(&group)?))).collect())
 }
 
 async fn undo_step(call: &Call, stacks: &Stacks, step: u64) -> Result<(), ApiError> {
