@@ -3,6 +3,7 @@ posts =
         [one] { $count } Beitrag
        *[other] { $count } Beiträge
     }
+side = Ideen
 change-look = Look ändern
 add-post = Beitrag hinzufügen
 add-post-hint = aus einem Foto, einem Artikel oder einer Idee

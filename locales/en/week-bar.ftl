@@ -6,6 +6,7 @@ posts =
         [one] { $count } post
        *[other] { $count } posts
     }
+side = Ideas
 change-look = Change look
 add-post = Add a post
 add-post-hint = from a photo, an article or an idea

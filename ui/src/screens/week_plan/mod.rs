@@ -27,6 +27,7 @@ mod review;
 mod scheduling;
 mod selection;
 mod settings;
+mod side;
 mod stopped;
 mod stuck;
 mod tile;

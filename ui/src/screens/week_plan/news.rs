@@ -1,5 +1,7 @@
 //! "Tell Sendoff anything": the field that saves a note, and its section on the unwritten week.
 
+use std::cell::RefCell;
+
 use contract::ApiError;
 use contract::news::ListNotes;
 use domain::id::PersonaId;
@@ -18,6 +20,16 @@ use crate::screens::questions::refusal;
 
 /// On the unwritten week.
 pub const FIELD: &str = "plan-news-text";
+
+thread_local! {
+    /// Adds words to the field that was drawn last.
+    static SAY: RefCell<Callback<String>> = RefCell::new(Callback::noop());
+}
+
+/// Puts `words` on a new line of the field, for the owner to finish.
+pub fn start_message(words: String) {
+    SAY.with_borrow(Callback::clone).emit(words);
+}
 
 /// Enter saves, and Esc leaves. Shift+Enter starts a new line.
 fn field_keys(onsave: Callback<()>, onleave: Callback<()>) -> Callback<KeyboardEvent> {
@@ -50,6 +62,13 @@ pub fn use_note_box(id: &'static str, typed: &TypedNews, beside: &'static str, o
     let refused = use_state_eq(|| None::<ApiError>);
     let focus = Callback::from(move |()| platform::focus_id(id));
     use_commands(Vec::from_iter(typed.may_change.then(|| bind(&TELL, focus))));
+    SAY.set({
+        let before = typed.text.trim_end().to_owned();
+        typed.set.reform(move |words: String| {
+            platform::after_frame(move || platform::focus_id(id));
+            if before.is_empty() { words } else { format!("{before}\n{words}") }
+        })
+    });
     let save = {
         let refused = refused.setter();
         let typed = typed.clone();
