@@ -30,6 +30,8 @@ template-list = List
 template-figure = Figure
 template-event = Event
 template-offer = Offer
+template-before-after = Before and after
+template-collage = Collage
 template-carousel-first = First slide
 template-carousel-middle = Slide
 template-carousel-last = Last slide
@@ -53,6 +55,8 @@ field-place = Place
 field-action = Call to action
 field-price = Price
 field-old-price = Old price
+field-before = Label of the first photo
+field-after = Label of the second photo
 required = Fill in this field.
 example-headline = Your headline goes here
 example-text = A sentence or two about it.
@@ -62,11 +66,15 @@ example-items =
     Third point
 example-figure = 87%
 example-date = Saturday, 10:00
+example-before = Before
+example-after = After
 example-price = €19
 
 ## Photo and look
 
 photo = Photo
+# $number (Number)
+photo-number = Photo { $number }
 upload = Choose file
 remove-photo = Remove photo
 brand = Brand

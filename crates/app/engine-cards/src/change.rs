@@ -111,9 +111,11 @@ async fn set_photo(call: &Call, command: &ChangePhoto, reason: Reason) -> Result
 pub async fn fix_picture(call: &Call, post: PostId, slide: usize, fix: PictureFix) -> Result<Vec<u64>, ApiError> {
     let changed = match fix {
         PictureFix::OtherPhoto(photo) => {
-            set_photo(call, &ChangePhoto { post, photo: Some(photo), slide }, Reason::Redraw).await
+            set_photo(call, &ChangePhoto { post, photo: Some(photo), slide, place: 0 }, Reason::Redraw).await
         }
-        PictureFix::NoPhoto => set_photo(call, &ChangePhoto { post, photo: None, slide }, Reason::Redraw).await,
+        PictureFix::NoPhoto => {
+            set_photo(call, &ChangePhoto { post, photo: None, slide, place: 0 }, Reason::Redraw).await
+        }
         PictureFix::WholePhoto => show_whole_photo(call, post, slide).await,
     };
     Ok(changed?.undo)

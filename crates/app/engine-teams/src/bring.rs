@@ -265,7 +265,7 @@ impl<'a> Going<'a> {
                     Write::edit(card.id, &ImageCard { pictures, ..known.clone() }, Some(&known))
                 }
                 None => {
-                    for photo in there.slides.iter().filter_map(|slide| slide.photo) {
+                    for photo in Vec::from_iter(there.slides.iter().flat_map(domain::image_cards::Slide::photos)) {
                         self.carry(photo, draft.persona).await?;
                     }
                     if let Some(design) = self.own.document::<CardDesign>(CardDesign::id_of(card.id)).await? {

@@ -112,9 +112,12 @@ pub struct RenderCard {
     pub fields: Fields,
     /// An image in the library.
     pub photo: Option<MediaId>,
+    /// The photos after `photo`: one for `before_after`, and up to three for `collage`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub more_photos: Option<Vec<MediaId>>,
     /// The edge of the photo to keep in view.
     pub focus: Option<Focus>,
-    /// For a carousel: all of its slides, instead of the four fields above.
+    /// For a carousel: all of its slides, instead of the fields above.
     pub slides: Vec<Slide>,
     /// `align` and `typeface` choose the nearest look, and `scheme` its nearest background. It replaces the whole style.
     pub style: Option<Style>,

@@ -129,6 +129,9 @@ pub struct ChangePhoto {
     /// The slide, or without a card the post's image, from 0.
     #[serde(default)]
     pub slide: usize,
+    /// Which of the slide's photos, from 0.
+    #[serde(default)]
+    pub place: usize,
 }
 
 /// Changes the words on one slide of a post's card, or the part of its photo that shows. A scheduled post then needs a new sign-off.

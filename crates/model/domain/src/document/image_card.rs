@@ -79,7 +79,7 @@ impl Body for ImageCard {
         }
         let slides = self.slides.into_iter().map(Slide::checked).collect::<Result<Vec<_>, _>>()?;
         let alts = self.alts.iter().map(|alt| field::text("alts", alt, Content::ALT_MAX)).collect::<Result<_, _>>()?;
-        let photos = slides.iter().filter_map(|slide| slide.photo);
+        let photos = slides.iter().flat_map(Slide::photos);
         let media: BTreeSet<MediaId> = photos.chain(self.pictures.iter().map(|picture| picture.media)).collect();
         Ok(Self { slides, alts, media: media.into_iter().collect(), ..self })
     }

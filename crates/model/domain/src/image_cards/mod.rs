@@ -33,6 +33,12 @@ pub struct Slide {
     /// By default Sendoff looks for it. A `focus` on an edge and a design's framing come first.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub subject: Option<Subject>,
+    /// The photos after `photo`: one for `before_after`, and up to three for `collage`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub more_photos: Vec<MediaId>,
+    /// As `subject`, for any of `more_photos`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub more_subjects: Vec<Subject>,
 }
 
 /// The part of the photo that every size keeps.
@@ -97,6 +103,11 @@ impl Slide {
     pub const ID_MAX: usize = 50;
     /// The field that is drawn struck through.
     pub const OLD_PRICE: &'static str = "old_price";
+    /// The templates that show several photos.
+    pub const BEFORE_AFTER: &'static str = "before_after";
+    pub const COLLAGE: &'static str = "collage";
+    /// The fields that label the photos of [`Self::BEFORE_AFTER`], in their order.
+    pub const PHOTO_LABELS: [&'static str; 2] = ["before", "after"];
 
     /// Trimmed, with plain letters and line breaks, and without blank fields.
     ///
@@ -116,8 +127,50 @@ impl Slide {
                 fields.insert(id, text);
             }
         }
-        let subject = self.subject.filter(|_| self.subject_box().is_some());
-        Ok(Self { template, fields, subject, ..self })
+        let slide = Self { template, fields, ..self };
+        let photos = Vec::from_iter(slide.photos());
+        if photos.len() > slide.photos_max() {
+            return Err(FieldError::new("more_photos", Problem::TooMany { limit: slide.photos_max() - 1 }));
+        }
+        Ok(slide.with_photos(photos))
+    }
+
+    /// In their order on the card.
+    pub fn photos(&self) -> impl Iterator<Item = MediaId> {
+        self.photo.iter().chain(&self.more_photos).copied()
+    }
+
+    /// How many photos its template shows.
+    pub fn photos_max(&self) -> usize {
+        match self.template.as_str() {
+            Self::BEFORE_AFTER => 2,
+            Self::COLLAGE => 4,
+            _ => 1,
+        }
+    }
+
+    /// With as many of these photos as its template shows. One that it had keeps its subject.
+    #[must_use]
+    pub fn with_photos(self, photos: impl IntoIterator<Item = MediaId>) -> Self {
+        let mut photos = photos.into_iter().take(self.photos_max());
+        let photo = photos.next();
+        let more_photos = Vec::from_iter(photos);
+        let subject = photo.and_then(|photo| self.subject_of(photo));
+        let more_subjects = more_photos.iter().filter_map(|photo| self.subject_of(*photo)).collect();
+        Self { photo, subject, more_photos, more_subjects, ..self }
+    }
+
+    /// Swaps, adds or removes the photo at this place, from 0.
+    #[must_use]
+    pub fn with_photo(self, place: usize, photo: Option<MediaId>) -> Self {
+        let photos = Vec::from_iter(self.photos().take(place).chain(photo).chain(self.photos().skip(place).skip(1)));
+        let focus = if place == 0 { Focus::Center } else { self.focus };
+        Self { focus, ..self }.with_photos(photos)
+    }
+
+    /// `None` unless it is a box within this photo.
+    pub fn subject_of(&self, photo: MediaId) -> Option<Subject> {
+        self.subject.iter().chain(&self.more_subjects).copied().find(|subject| subject.within(photo).is_some())
     }
 
     /// As [`Subject::within`] its photo.
