@@ -174,7 +174,7 @@ macro_rules! commands {
             week_plan::ReplacePlannedDraft => week_plan::PlannedDraftReplaced, "replace_planned_draft", Writes[Posts, Documents, Ideas, Media];
             week_plan::DiscardPlannedDrafts => program::Saved, "discard_planned_drafts", Writes[Posts, Ideas];
             week_plan::SchedulePlannedDrafts => week_plan::PlannedDraftsScheduled, "schedule_planned_drafts", Writes[Posts, Jobs, Ideas];
-            week_schedule::GetWeekSchedule => week_schedule::WeekSchedule, "get_week_schedule", Reads[Posts, Documents, Personas, Accounts];
+            week_schedule::GetWeekSchedule => week_schedule::WeekSchedule, "get_week_schedule", Reads[Posts, Documents, Personas, Accounts, Queues, Ideas];
             week_schedule::ListUnplannedAccounts => Vec<week_schedule::UnplannedAccount>, "list_unplanned_accounts", Reads[Posts, Documents, Personas, Accounts];
             week_schedule::AddAccountToDrafts => week_schedule::AccountAddedToDrafts, "add_account_to_drafts", Writes[Posts, Documents];
             week_schedule::GetWeekReels => week_schedule::WeekReels, "get_week_reels", Reads[Posts, Documents, Personas, Accounts, Assistant];

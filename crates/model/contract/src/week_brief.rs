@@ -20,6 +20,10 @@ pub struct GetWeekBrief {
     pub accounts: Vec<AccountId>,
     /// The first day, at most a year ahead. By default the week starts now.
     pub from: Option<Date>,
+    /// 1, 2 or 4; by default 1. The text lists the slots of all weeks, and asks for the first week that has any. Each import's
+    /// `follow_up` then asks for the next. With `missing_only`, it continues a plan in a new chat.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub weeks: Option<u8>,
     /// Also draws the photos with their numbers as one picture.
     pub contact_sheet: bool,
     /// The `piece` of `draft_piece`, or any other fact. The brief then asks only for posts about it, and `from` is ignored.
@@ -37,6 +41,7 @@ pub struct GetWeekBrief {
 pub struct WeekBrief {
     /// The whole prompt.
     pub text: String,
+    /// Of all weeks.
     pub slots: Vec<When>,
     /// The photos that the text lists, each with its number.
     pub photos: Vec<(u32, MediaId)>,
@@ -92,11 +97,26 @@ pub struct WeekImported {
     /// How many posts `follow_up` asks for because they are missing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub missing: Option<usize>,
+    /// Set if `follow_up` continues a plan of several weeks. Offer it as the next step, and not as a repair.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next: Option<NextWeek>,
     /// What `get_suggested_name` now replies, if this answer gave that name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub suggested_name: Option<String>,
     /// To take it all back, pass each to `undo`, in this order.
     pub undo: Vec<u64>,
+}
+
+/// Where a plan of several weeks goes on. For a new chat, pass its `from` and `weeks` to `get_week_brief`, with `missing_only`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NextWeek {
+    /// The first day of the whole plan.
+    pub from: Date,
+    pub weeks: u8,
+    /// The one that `follow_up` asks for, from 1.
+    pub week: u8,
+    /// The posts that this week and the later ones lack.
+    pub missing: usize,
 }
 
 /// Turns an article, a file, release notes or a transcript into up to seven planned drafts, spread over two weeks.

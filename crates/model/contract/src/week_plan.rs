@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 use crate::ApiError;
 use crate::facts::Contradiction;
 
-/// Fills the free slots of seven days with drafts. Then the model, if there is one, writes each planned draft that nobody has
+/// Fills the free slots of one, two or four weeks with drafts. Then the model, if there is one, writes each planned draft that nobody has
 /// written, edited or kept. So running it again continues a plan, and fills no slot twice.
 ///
 /// Each draft is stored and announced as soon as it is ready. The reply comes when all are.
@@ -30,6 +30,9 @@ pub struct DraftWeek {
     pub accounts: Vec<AccountId>,
     /// The first day, at most a year ahead. By default the week starts now.
     pub from: Option<Date>,
+    /// 1, 2 or 4; by default 1. They are written in order. After a stop or a failure, the same call writes what is missing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub weeks: Option<u8>,
     /// Fills no slot, and only has the model write the drafts that are there.
     pub write_only: bool,
     /// By default the model writes, and the rules fill the slots if it is missing or fails.
@@ -108,6 +111,12 @@ pub struct PlanRun {
     /// As in [`DraftWeek`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub from: Option<Date>,
+    /// As in [`DraftWeek`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub weeks: Option<u8>,
+    /// The one of several weeks that is being written, from 1. `done` and `total` count the posts of all weeks.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub week: Option<u8>,
     /// Only if a model plans the whole week. It stays as it was when the run ended.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub step: Option<PlanStep>,

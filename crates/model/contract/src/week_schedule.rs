@@ -1,7 +1,10 @@
 //! What scheduling a planned week would do, and the accounts that its drafts lack.
 
 use domain::id::{AccountId, PersonaId, PostId};
+use domain::mutation::When;
 use domain::network::Network;
+use jiff::Timestamp;
+use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use crate::ApiError;
@@ -13,6 +16,12 @@ use crate::week_plan::PlannedDraftView;
 pub struct GetWeekSchedule {
     /// May be left out if there is only one.
     pub persona: Option<PersonaId>,
+    /// As in `draft_week`. It counts only beside `weeks`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub from: Option<Date>,
+    /// Also asks for `missing` in these weeks, and for `needs_sendoff`. All other lists cover every planned post, however far ahead.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub weeks: Option<u8>,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,6 +36,24 @@ pub struct WeekSchedule {
     /// Those of `scheduled` that were changed since, and need a new sign-off.
     #[serde(default)]
     pub unconfirmed: Vec<UnconfirmedPost>,
+    /// The slots that `draft_week` would write, by time: the free ones, and those of drafts that no writer or person has touched.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub missing: Vec<When>,
+    /// The automatic deliveries of `ready`, `held` and `scheduled` that no scheduler takes now, by `by`. All others go out with
+    /// the computer off. So the first one's `by` says when Sendoff must be open again.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub needs_sendoff: Vec<NeedsSendoff>,
+}
+
+/// A delivery that fails unless Sendoff runs again.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NeedsSendoff {
+    pub post: PostId,
+    pub account: AccountId,
+    /// Its scheduler takes it from then on, so opening Sendoff once between `from` and `by` is enough. `None` if Sendoff itself
+    /// sends it, and must be running at `by`.
+    pub from: Option<Timestamp>,
+    pub by: Timestamp,
 }
 
 /// What `sign_off` needs.

@@ -41,7 +41,7 @@ pub(crate) async fn prepare(runner: &Runner, turn: Turn<'_>) -> Result<Effect, H
         is_only_persona: false,
     };
     let by = has_model(engine, rule.text.persona).await.then_some(DraftedBy::Writer);
-    let week = call.run(DraftWeek { persona: rule.text.persona, accounts, from, write_only: false, by }).await?;
+    let week = call.run(DraftWeek { persona: rule.text.persona, accounts, from, by, ..DraftWeek::default() }).await?;
     // the next attempt writes the missing posts, as after a computer has woken up without its network
     match week.stopped.filter(|_| by.is_some()) {
         Some(error) if error.model != Some(ModelFault::Cancelled) => return Err(error.into()),

@@ -55,6 +55,8 @@ impl Run {
             persona,
             running: true,
             from: None,
+            weeks: None,
+            week: None,
             step: None,
             done: 0,
             total: 0,
