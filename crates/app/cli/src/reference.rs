@@ -59,6 +59,7 @@ const TOPICS: &[(&str, &[&str])] = &[
             "plan_warnings",
             "plan_feedback",
             "post_changes",
+            "shots",
             "plan_settings",
             "news",
             "questions",

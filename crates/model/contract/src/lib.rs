@@ -105,6 +105,7 @@ pub mod service_import;
 pub mod service_posts;
 pub mod services;
 pub mod short_links;
+pub mod shots;
 pub mod snippets;
 pub mod sso;
 pub mod status;

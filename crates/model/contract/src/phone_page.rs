@@ -82,6 +82,9 @@ pub struct OpenPhonePage {
 pub struct OpenPhoneUpload {
     /// May be left out if the call is for one, or if there is only one.
     pub persona: Option<PersonaId>,
+    /// The page also lists `list_shots`, each with a camera button that works like `take_shot`.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub shots: bool,
     /// As in `open_phone_page`.
     pub address: Option<String>,
     /// As in `open_phone_page`.

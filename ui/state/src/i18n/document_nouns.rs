@@ -31,6 +31,7 @@ impl super::DocumentNounsTexts {
             Type::IdeaDay => self.idea_day(),
             Type::Instruction | Type::PostWish => self.instruction(),
             Type::OwnerNote => self.owner_note(),
+            Type::PhotoToTake => self.root().shots.noun(),
             Type::PhotoGroup => self.root().photos.group(),
             Type::PlannedDraft | Type::ChosenPicture | Type::ReservedDraft | Type::DraftChecks => self.planned_draft(),
             Type::PostLanguages => self.post_languages(),

@@ -202,7 +202,7 @@ impl<'a> Checker<'a> {
         let origin =
             shortened(if from.origin.is_empty() { &from.source.title } else { &from.origin }, Draft::TITLE_MAX);
         let (url, reason) = (from.url.clone(), from.reason.clone());
-        Topic { source, origin, url, reason, ..*from }
+        Topic { source, origin, url, reason, ..from.clone() }
     }
 
     /// Somebody's words must be exactly theirs. Imagined speech is nobody's, and has little in common with the quotations.

@@ -142,6 +142,9 @@ macro_rules! commands_continued {
             phone_page::ListPostedEarly => phone_page::PostedEarly, "list_posted_early", Reads[Posts, Jobs];
             phone_page::OpenPhonePage => phone_page::PhonePage, "open_phone_page", Writes[];
             phone_page::OpenPhoneUpload => phone_page::PhonePage, "open_phone_upload", Writes[];
+            shots::ListShots => Vec<shots::ShotView>, "list_shots", Reads[Posts, Jobs, Media, Documents, Personas];
+            shots::TakeShot => shots::ShotTaken, "take_shot", Writes[Media, Documents, Posts, Jobs];
+            shots::SkipShot => program::Saved, "skip_shot", Writes[Documents];
             phone_page::GetPhonePage => phone_page::PhonePage, "get_phone_page", Reads[];
             phone_page::ClosePhonePage => (), "close_phone_page", Writes[];
             phone_page::SaveWeek => phone_page::SavedPosts, "save_week", Writes[Documents];

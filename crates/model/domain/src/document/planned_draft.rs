@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::photo_to_take::Shot;
 use super::{Body, FieldError, Problem, field};
 use crate::assist::{self, Source, Warning};
 use crate::hash::ContentHash;
@@ -52,7 +53,7 @@ pub struct Topic {
     pub origin: String,
     /// Where the user can read the source. Unlike `source.link`, it isn't added to the post. May be empty.
     pub url: String,
-    /// Why it was chosen, in the language of whoever planned. A second line says which photo to take.
+    /// Why it was chosen, in the language of whoever planned.
     pub reason: String,
     /// The source is a note or someone else's text, so its words can't be published as they are.
     pub needs_writing: bool,
@@ -64,6 +65,9 @@ pub struct Topic {
     /// The fact of the owner's item that it tells of.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub item: Option<DocumentId>,
+    /// The photo to take, if the plan found none for it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub shot: Option<Shot>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Serialize, Deserialize)]
@@ -166,6 +170,7 @@ impl Topic {
     }
 
     fn check(&self) -> Result<(), FieldError> {
+        self.shot.iter().try_for_each(|shot| shot.check("proposals"))?;
         let Source { title, text, link } = &self.source;
         let limits = [
             (title, Draft::TITLE_MAX),
