@@ -62,6 +62,7 @@ const TOPICS: &[(&str, &[&str])] = &[
             "shots",
             "plan_settings",
             "news",
+            "promotions",
             "questions",
             "ask",
             "claude_bundle",

@@ -86,6 +86,7 @@ pub mod post_changes;
 pub mod posts;
 pub mod privacy;
 pub mod program;
+pub mod promotions;
 pub mod proxy;
 pub mod publishing;
 pub mod questions;

@@ -124,6 +124,9 @@ macro_rules! commands {
             news::CorrectItem => news::ItemCorrected, "correct_item", Writes[Documents, Posts, Jobs, Media];
             news::DeleteNote => news::NewsDeleted, "delete_note", Writes[Documents, Posts];
             news::PostAsTyped => news::NewsSaved, "post_as_typed", Writes[Documents, Posts, Media];
+            promotions::ListPromotions => Vec<promotions::PromotionView>, "list_promotions", Reads[Documents, Posts, Personas];
+            promotions::ListGiftDays => Vec<promotions::GiftDay>, "list_gift_days", Reads[Documents, Personas];
+            promotions::DismissGiftDay => program::Saved, "dismiss_gift_day", Writes[Documents];
             questions::ListQuestions => questions::Questions, "list_questions", Reads[Documents, Personas];
             questions::AnswerQuestion => questions::Answer, "answer_question", Writes[Documents, Posts, Media];
             questions::SkipQuestion => program::Saved, "skip_question", Writes[Documents];

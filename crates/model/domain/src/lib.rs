@@ -65,6 +65,7 @@ pub mod planning;
 pub mod planted;
 pub mod post;
 pub mod privacy;
+pub mod promotion;
 pub mod publishing_service;
 pub mod queue;
 pub mod record;

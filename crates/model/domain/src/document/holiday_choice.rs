@@ -1,5 +1,6 @@
 //! A persona's country, and which of its holidays count.
 
+use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use super::{Body, FieldError, Problem, field};
@@ -16,6 +17,9 @@ pub struct HolidayChoice {
     pub country: String,
     /// Each holiday's id, with its lead time in days.
     pub ticked: Vec<(String, u8)>,
+    /// The gift days that are no longer suggested, each with its day in that year.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub dismissed: Vec<(String, Date)>,
 }
 
 impl HolidayChoice {
@@ -39,6 +43,7 @@ impl HolidayChoice {
 
 impl Body for HolidayChoice {
     const RIGHT: Right = Right::Personas;
+    const OPTIONAL: &'static [&'static str] = &["dismissed"];
 
     fn checked(self) -> Result<Self, FieldError> {
         if self.persona.is_none() {
@@ -49,6 +54,9 @@ impl Body for HolidayChoice {
         }
         if self.ticked.iter().any(|(id, days)| id.len() > Self::ID_MAX || *days > Self::LEAD_DAYS_MAX) {
             return Err(FieldError::new("ticked", Problem::Invalid));
+        }
+        if self.dismissed.len() > Self::TICKED_MAX || self.dismissed.iter().any(|(id, _)| id.len() > Self::ID_MAX) {
+            return Err(FieldError::new("dismissed", Problem::Invalid));
         }
         Ok(Self { country: field::text("country", &self.country, Self::ID_MAX)?, ..self })
     }

@@ -1,5 +1,6 @@
 //! What "Plan my week" keeps beside one of its drafts: the intended time, and what it proposed (ADR 187).
 
+use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use super::photo_to_take::Shot;
@@ -9,6 +10,7 @@ use crate::hash::ContentHash;
 use crate::id::{DocumentId, IdeaId, PersonaId, PostId};
 use crate::mutation::When;
 use crate::post::{Card, Draft};
+use crate::promotion::{Part, Subject};
 use crate::schedule::Schedule;
 use crate::scope::Scope;
 use crate::team::Right;
@@ -65,6 +67,12 @@ pub struct Topic {
     /// The fact of the owner's item that it tells of.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub item: Option<DocumentId>,
+    /// The day of the holiday that it leads up to.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub holiday: Option<Date>,
+    /// What it does for the promotion of its item, campaign or holiday.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub part: Option<Part>,
     /// The photo to take, if the plan found none for it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub shot: Option<Shot>,
@@ -167,6 +175,11 @@ impl Topic {
     /// isn't on the board, which every release can read.
     pub const fn is_own(&self) -> bool {
         matches!(self.kind, TopicKind::Idea) && self.idea.is_none() && !self.needs_writing
+    }
+
+    /// The item, campaign or holiday that it tells of.
+    pub fn subject(&self) -> Option<Subject> {
+        self.item.map(Subject::Item).or(self.campaign.map(Subject::Campaign)).or(self.holiday.map(Subject::Holiday))
     }
 
     fn check(&self) -> Result<(), FieldError> {
