@@ -74,7 +74,10 @@ pub fn NextUp(props: &Props) -> Html {
     let scheduled = ahead().count() - stopped;
     let has_drafts = lines().any(is_planned);
     let owner = lines().find_map(|line| line.persona).filter(|_| !has_several && !has_drafts);
-    let plan = use_query_if(owner.map(|persona| GetWeekSchedule { persona: Some(persona) })).data.unwrap_or_default();
+    let plan =
+        use_query_if(owner.map(|persona| GetWeekSchedule { persona: Some(persona), ..GetWeekSchedule::default() }))
+            .data
+            .unwrap_or_default();
     let is_from_plan = |line: &PostLine| plan.scheduled.iter().any(|post| post.post == line.post);
     let was_planned = !has_several && (has_drafts || lines().any(is_from_plan));
     let week_route = if was_planned { Route::WeekPlan } else { Route::Calendar };

@@ -70,7 +70,7 @@ async fn sign_off(posts: Vec<UnconfirmedPost>, toaster: Toaster) -> Result<(), A
 #[hook]
 pub fn use_scheduling(persona: PersonaId, drafts: &[PlannedDraftView], unsettled: &BTreeSet<PostId>) -> Scheduling {
     let (texts, _, toaster) = use_frame();
-    let query = use_query(GetWeekSchedule { persona: Some(persona) });
+    let query = use_query(GetWeekSchedule { persona: Some(persona), ..GetWeekSchedule::default() });
     let action = use_action();
     let sent = use_state(|| None::<Rc<Sent>>);
     let week: Rc<WeekSchedule> = query.data.clone().unwrap_or_default();

@@ -133,7 +133,10 @@ pub fn use_writing(
     let week = if *wish == Wish::Unwritten(Week::Following) { Week::Following } else { Week::This };
     let piece = if let Wish::Piece(piece) = &*wish { Some(piece) } else { None };
     let today = clock.today();
-    let schedule = use_query_if((week == Week::Following).then_some(GetWeekSchedule { persona: Some(persona) })).data;
+    let schedule = use_query_if(
+        (week == Week::Following).then_some(GetWeekSchedule { persona: Some(persona), ..GetWeekSchedule::default() }),
+    )
+    .data;
     // a week that is planned after today's slot ends on this weekday, so the following one starts a day later
     let this_week_ends = plus(clock.now, i64::from(DAYS) * DAY_S + LEAD_S);
     let is_on_last_day =
