@@ -100,13 +100,11 @@ piece-one-source = Give one link, text, file or video.
 piece-bad-link = Enter a link that starts with https://.
 piece-too-short = There’s too little text for several posts. Paste the whole text, or a video’s transcript.
 piece-gone = That article or transcript isn’t among your facts. Add it again.
-# $what (String)
-shot = Photo to take: { $what }
-shot-person = Photo to take: this person at work.
-shot-quotation = Photo to take: what this customer praises.
-shot-place = Photo to take: the place, ready for visitors.
-shot-work = Photo to take: this work while it’s being done.
-shot-example = Photo to take: an example of this from your own work.
+shot-person = This person at work
+shot-quotation = What this customer praises
+shot-place = The place, ready for visitors
+shot-work = This work while it’s being done
+shot-example = An example of this from your own work
 # $title (String), $from (String), $to (String)
 answer-post-moved = “{ $title }” was written for { $from }, and is planned for { $to }.
 # $title (String), $slot (String), $to (String)

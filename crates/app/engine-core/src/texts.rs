@@ -44,6 +44,7 @@ locale::texts! {
     reposts,
     semantic_search,
     services,
+    shots,
     sorting,
     trends,
     vault,

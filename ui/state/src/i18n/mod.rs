@@ -115,6 +115,7 @@ locale::texts! {
     service_import,
     settings,
     short_links,
+    shots,
     snippets,
     sorting,
     sso,

@@ -106,9 +106,8 @@ impl Planner {
             // a connected model's plan has no other place for it
             topic.reason = shortened(&format!("{note} {}", topic.reason), REASON_MAX);
         }
-        if takes_picture && shown.photos.is_empty() && post.poll.is_empty() {
-            self.suggest_photo(&mut topic, post.format, &post.shot);
-        }
+        let lacks_photo = takes_picture && shown.photos.is_empty() && post.poll.is_empty();
+        topic.shot = self.shot(post.format, post.shot.as_ref()).filter(|_| lacks_photo);
         keep_pictures(&mut draft, &versions, shared);
         self.fill_in_choices(&mut draft);
         let has_script = if takes_picture { picture.is_reel } else { !photos.is_empty() };

@@ -218,9 +218,7 @@ impl Planner {
         let mut picture = self.picture_by_rules(&draft, &topic, photo, &written.headline).await?;
         picture.design.variation = variation;
         let shown = self.illustrate(&mut draft, &picture, &topic.source.title).await;
-        if shown.photos.is_empty() {
-            self.suggest_photo(&mut topic, None, "");
-        }
+        topic.shot = self.shot(None, None).filter(|_| shown.photos.is_empty());
         self.fill_in_choices(&mut draft);
         let proposal = proposal(&draft, topic, written, shown.kind);
         Ok((draft, proposal))

@@ -12,6 +12,7 @@ use contract::looks::{FitPhoto, RenderDesign};
 use contract::week_plan::{Lesson, PictureKind, Topic};
 use domain::account::Account;
 use domain::document::idea_photo::IdeaPhoto;
+use domain::document::photo_to_take::Shot;
 use domain::document::planned_draft::Format;
 use domain::id::MediaId;
 use domain::image_cards::Slide;
@@ -24,8 +25,7 @@ use engine_media::library::notes::described_only_by;
 use super::steps::Placed;
 use super::{Planner, own};
 
-/// Characters of a photo's suggestion, and of the reason before it.
-const SHOT_MAX: usize = 160;
+/// Characters of a topic's reason.
 pub(super) const REASON_MAX: usize = 700;
 
 /// What a draft has got.
@@ -69,22 +69,19 @@ impl Planner {
         self.lessons.contains(&Lesson::AvoidPicture { kind })
     }
 
-    /// Adds to the topic's reason which photo to take: the writer's `shot`, or else what suits the format.
-    pub(super) fn suggest_photo(&self, topic: &mut Topic, format: Option<Format>, shot: &str) {
-        if self.avoids(PictureKind::Photo) {
-            return;
-        }
+    /// Which photo to take: the writer's, or else what suits the format.
+    pub(super) fn shot(&self, format: Option<Format>, by_writer: Option<&Shot>) -> Option<Shot> {
         let t = self.call.engine.texts().week_plan;
-        let suggestion = match format {
-            _ if shot.contains(char::is_alphabetic) => t.shot(&shortened(shot, SHOT_MAX)),
-            Some(Format::Person) => t.shot_person().to_owned(),
-            Some(Format::Quotation) => t.shot_quotation().to_owned(),
-            Some(Format::Event | Format::Reminder) => t.shot_place().to_owned(),
-            Some(Format::BehindTheScenes | Format::Steps) => t.shot_work().to_owned(),
+        let how = match format {
+            Some(Format::Person) => t.shot_person(),
+            Some(Format::Quotation) => t.shot_quotation(),
+            Some(Format::Event | Format::Reminder) => t.shot_place(),
+            Some(Format::BehindTheScenes | Format::Steps) => t.shot_work(),
             // a title such as "Hire the back room" names nothing to photograph
-            _ => t.shot_example().to_owned(),
+            _ => t.shot_example(),
         };
-        topic.reason = format!("{}\n{suggestion}", shortened(&topic.reason, REASON_MAX));
+        let shot = by_writer.cloned().unwrap_or_else(|| Shot { what: String::new(), how: how.to_owned() });
+        (!self.avoids(PictureKind::Photo)).then_some(shot)
     }
 
     /// A topic with a photo makes a better post.

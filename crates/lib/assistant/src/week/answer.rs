@@ -1,6 +1,7 @@
 //! A writer's plan, and how a post is made from its fields. They are untrusted input.
 
 use domain::days::Days;
+use domain::document::photo_to_take::Shot;
 use domain::document::planned_draft::Format;
 use domain::image_cards::Fields;
 use jiff::civil::{Date, DateTime, Time};
@@ -8,7 +9,7 @@ use serde_json::{Map, Value};
 
 use super::looks::{self, Marks, Remarks};
 use super::notes::{self, Answered};
-use super::{feedback, formats, marks, slot};
+use super::{feedback, formats, marks, shots, slot};
 use crate::links::{is_hashtag, split_tail};
 use crate::words::{shortened, visible};
 
@@ -28,6 +29,8 @@ pub struct Plan {
     pub posts: Vec<Post>,
     /// What it made of the wishes, at most one for each post.
     pub rewrites: Vec<super::changes::Answered>,
+    /// Photos to take for later weeks.
+    pub shots: Vec<Shot>,
     /// The answer stops early, or one of its posts can't be read.
     pub is_incomplete: bool,
     /// The posts that a later answer of the same conversation replaces.
@@ -58,8 +61,8 @@ pub struct Post {
     pub support: Vec<String>,
     pub photo: Option<u32>,
     pub alt: String,
-    /// The photo that the owner could take for it. May be empty.
-    pub shot: String,
+    /// The photo that the owner could take for it.
+    pub shot: Option<Shot>,
     pub card: Fields,
     /// A headline and a text each.
     pub slides: Vec<(String, String)>,
@@ -100,6 +103,7 @@ impl Plan {
             "business" => self.remarks.business = business(value),
             "look" => self.remarks.look = serde_json::from_value(plain(value).to_lowercase().into()).ok(),
             "preferences" => self.remarks.preferences = feedback::read_preferences(value),
+            "shots" => self.shots = shots::read_all(value),
             // earlier requests asked for these
             "general" | "backdrops" => {}
             _ => self.remarks.poor = numbers(value).unwrap_or_default(),
@@ -286,7 +290,7 @@ pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
         photo,
         subjects,
         alt: text("alt"),
-        shot: text("shot"),
+        shot: fields.get("shot").and_then(shots::read),
         wants_reel: says_yes(fields.get("reel")) || text("format").eq_ignore_ascii_case("reel"),
         declines_card: card.is_empty() && fields.contains_key("card"),
         card,

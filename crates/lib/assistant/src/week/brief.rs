@@ -235,7 +235,8 @@ impl Week {
             .then_some("\n      \"photo\": 1234,\n      \"subject\": \"left, top, right, bottom\",\n      \"alt\": \"what the photo shows, only if you can see it\",");
         let photo_lists = if self.photos.is_empty() { "" } else { self.form.optional(PHOTO_LISTS) };
         let slide_photo = if self.photos.is_empty() { "" } else { ", \"photo\": 2345, \"subject\": \"…\"" };
-        let shot = self.form.optional("\n      \"shot\": \"…\",");
+        let shot = self.form.optional("\n      \"shot\": { \"what\": \"…\", \"how\": \"…\" },");
+        let shots = self.form.optional("\n  \"shots\": [{ \"what\": \"…\", \"how\": \"…\" }],");
         let slides = format!(r#""slides": [{{ "headline": "…", "text": "…"{slide_photo} }}]"#);
         let slides_and_poll = match self.form {
             Form::Full => format!(",\n      {slides},\n      \"poll\": [\"…\", \"…\"]"),
@@ -255,7 +256,7 @@ impl Week {
 {{
   "plan": "{code}",
   "writer": "your model's name",
-  "business": "its name as the material gives it, which may differ from the one below",{look}{photo_lists}{items}
+  "business": "its name as the material gives it, which may differ from the one below",{look}{shots}{photo_lists}{items}
   "posts": [
     {{
       {place},

@@ -28,6 +28,7 @@ pub mod notes;
 pub mod pasted;
 pub mod recheck;
 mod repeats;
+mod shots;
 mod slot;
 mod support;
 mod wording;

@@ -146,7 +146,7 @@ short lines, so not for hours or prices). A quotation's `headline` is at most 15
 
 pub(super) const OTHER_FIELDS: &str = "
 - `slides`: each has a `headline` (up to 50 characters) and a `text` (up to 140) that says more than it. Some networks show them as a thread.
-- `shot`: for a post without a photo, the one photo that the owner could take for it with a phone, in a few words.";
+- `shot`: for a post without a photo, a phone photo for the owner to take: `what` it shows and `how`, in a few words of their language. `shots`: 3 more, for later weeks.";
 
 pub(super) const LOOK: &str = r#"
   "look": "the one that suits this trade: poster (loud: street food, gyms), editorial (design, fashion, flowers), soft (cafés, care, children), classic (inns, wine, law) or clean (clinics, trades, software)","#;
