@@ -56,6 +56,7 @@ const TOPICS: &[(&str, &[&str])] = &[
             "week_plan",
             "week_brief",
             "week_schedule",
+            "stories",
             "plan_warnings",
             "plan_feedback",
             "post_changes",

@@ -111,6 +111,7 @@ pub mod snippets;
 pub mod sso;
 pub mod status;
 pub mod stay_awake;
+pub mod stories;
 mod table;
 pub mod teams;
 pub mod transfers;

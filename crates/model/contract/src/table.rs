@@ -180,6 +180,8 @@ macro_rules! commands {
             week_schedule::GetWeekSchedule => week_schedule::WeekSchedule, "get_week_schedule", Reads[Posts, Documents, Personas, Accounts, Queues, Ideas];
             week_schedule::ListUnplannedAccounts => Vec<week_schedule::UnplannedAccount>, "list_unplanned_accounts", Reads[Posts, Documents, Personas, Accounts];
             week_schedule::AddAccountToDrafts => week_schedule::AccountAddedToDrafts, "add_account_to_drafts", Writes[Posts, Documents];
+            stories::AddStory => stories::StoryAdded, "add_story", Writes[Posts, Jobs, Documents, Media];
+            stories::GetStory => stories::StoryOfPost, "get_story", Reads[Posts, Documents, Accounts];
             week_schedule::GetWeekReels => week_schedule::WeekReels, "get_week_reels", Reads[Posts, Documents, Personas, Accounts, Assistant];
             week_schedule::AnswerReelQuestion => week_schedule::ReelQuestionAnswered, "answer_reel_question", Writes[Posts, Documents];
             week_schedule::DismissFfmpegHint => (), "dismiss_ffmpeg_hint", Writes[Assistant];

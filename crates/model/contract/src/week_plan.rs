@@ -152,6 +152,12 @@ pub struct PlannedDraftView {
     /// The base text as it is now.
     pub text: String,
     pub image: Option<Image>,
+    /// It is a Story, so nobody sees its text. It takes no slot, and doesn't count towards the posts a week.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_story: bool,
+    /// The post that `add_story` made it from.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub story_of: Option<PostId>,
     pub accounts: Vec<AccountId>,
     pub networks: Vec<Network>,
     /// The accounts' texts that differ from the base text, each once.

@@ -86,6 +86,7 @@ pub mod snippet;
 pub mod sorting;
 pub mod speaker;
 pub mod sso;
+pub mod story;
 pub mod team;
 pub mod text;
 #[cfg(apply)]

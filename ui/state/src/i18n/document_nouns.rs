@@ -33,7 +33,9 @@ impl super::DocumentNounsTexts {
             Type::OwnerNote => self.owner_note(),
             Type::PhotoToTake => self.root().shots.noun(),
             Type::PhotoGroup => self.root().photos.group(),
-            Type::PlannedDraft | Type::ChosenPicture | Type::ReservedDraft | Type::DraftChecks => self.planned_draft(),
+            Type::PlannedDraft | Type::PostStory | Type::ChosenPicture | Type::ReservedDraft | Type::DraftChecks => {
+                self.planned_draft()
+            }
             Type::PostLanguages => self.post_languages(),
             Type::PlanMemory | Type::PlanFeedback | Type::NameSuggestion | Type::ReelChoices => self.plan_memory(),
             Type::ModelPolicy => self.model_policy(),

@@ -63,6 +63,8 @@ pub(super) async fn views(engine: &Engine, entries: &[Entry]) -> Result<Vec<Plan
             topic: proposal.topic.clone(),
             text,
             image: draft.base.parts.first().and_then(|part| part.images.first()).cloned(),
+            is_story: entry.is_story(),
+            story_of: entry.story_of,
             accounts: entry.accounts(),
             networks,
             versions,

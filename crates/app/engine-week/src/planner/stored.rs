@@ -11,6 +11,7 @@ use domain::document::chosen_picture::ChosenPicture;
 use domain::document::client_decisions::ClientDecisions;
 use domain::document::draft_checks::{Finding, Note};
 use domain::document::planned_draft::{Format, PictureKind, PlannedDraft, Proposal, Topic};
+use domain::document::post_story::PostStory;
 use domain::document::post_wish::Rewrite;
 use domain::document::reel::Reel;
 use domain::document::reserved_draft::ReservedDraft;
@@ -79,6 +80,8 @@ pub(super) struct Entry {
     own_photos: Vec<Image>,
     /// The one whose video it shows.
     pub reel: Option<Reel>,
+    /// The post that it is the Story of.
+    pub story_of: Option<PostId>,
 }
 
 impl Entry {
@@ -99,11 +102,17 @@ impl Entry {
             notes: Vec::new(),
             own_photos: Vec::new(),
             reel: None,
+            story_of: None,
         })
     }
 
     pub(super) fn is_open(&self) -> bool {
         !self.post.deleted && self.post.status == PostStatus::Draft && self.post.schedule.is_none()
+    }
+
+    /// A Story takes no slot, and doesn't count towards the posts a week.
+    pub(super) fn is_story(&self) -> bool {
+        self.post.draft.is_story()
     }
 
     pub(super) const fn is_discarded(&self) -> bool {
@@ -170,7 +179,7 @@ impl Entry {
     }
 
     pub(super) fn is_unwritten(&self) -> bool {
-        self.is_untouched() && self.proposal.model.is_empty()
+        self.is_untouched() && self.proposal.model.is_empty() && !self.is_story()
     }
 
     /// What the user handed in for it, after what it answers or is a part of. A writer may polish that, but not replace it.
@@ -304,6 +313,10 @@ async fn with_posts(engine: &Engine, documents: Vec<Typed<PlannedDraft>>) -> Res
         entry.reel = reels.iter().find(|reel| reel.video.is_some_and(|video| shown.contains(&video))).cloned();
         if entry.proposal.topic.is_own() && entry.proposal.picture == Some(PictureKind::Photo) {
             entry.own_photos = photos_of(engine, entry).await?;
+        }
+        if entry.is_story() {
+            let link = engine.document::<PostStory>(PostStory::id_of(entry.post.id)).await?;
+            entry.story_of = link.and_then(|link| link.text.post);
         }
         if entry.is_open() {
             entry.has_chosen_picture = engine_cards::has_chosen_picture(engine, entry.post.id, &entry.proposal).await?;

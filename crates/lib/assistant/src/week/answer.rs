@@ -75,6 +75,9 @@ pub struct Post {
     pub(super) subjects: Marks,
     /// The writer wants its card and slides played as a video.
     pub(super) wants_reel: bool,
+    /// It is only a Story, which takes no slot: `"story": true`. Set it before the posts get their slots. Where no account takes
+    /// Stories, it is an ordinary post.
+    pub is_story: bool,
     /// The writer gave a `card` without words, rather than leaving it out.
     pub(super) declines_card: bool,
 }
@@ -292,6 +295,7 @@ pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
         alt: text("alt"),
         shot: fields.get("shot").and_then(shots::read),
         wants_reel: says_yes(fields.get("reel")) || text("format").eq_ignore_ascii_case("reel"),
+        is_story: says_yes(fields.get("story")) || text("format").eq_ignore_ascii_case("story"),
         declines_card: card.is_empty() && fields.contains_key("card"),
         card,
         stress: shortened(&stress, HEADLINE_MAX),

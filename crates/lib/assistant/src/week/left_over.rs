@@ -72,8 +72,8 @@ fn unused(post: &Post, name: &str, value: &Value) -> Vec<String> {
         ("hashtags", _) if is_text(value) => {
             return tags(Some(value)).into_iter().filter(|tag| !post.hashtags.contains(tag)).collect();
         }
-        ("format", _) => post.format.is_some() || post.is_reel(),
-        ("reel", Value::Bool(_) | Value::String(_)) => true,
+        ("format", _) => post.format.is_some() || post.is_reel() || post.is_story,
+        ("reel" | "story", Value::Bool(_) | Value::String(_)) => true,
         ("shot", Value::Object(_)) => true,
         ("true_from" | "true_until", _) => true,
         ("source", _) => post.source.is_some() || post.note.is_some(),

@@ -4,8 +4,6 @@ use super::{OptionKind, OptionSpec, OptionValue, Options, Quote, references};
 use crate::id::MediaId;
 use crate::language::LanguageCode;
 use crate::network::Network;
-use crate::text::NetworkRules;
-use crate::text::rulebook::Placement;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Poll<'a> {
@@ -98,10 +96,6 @@ impl Options {
 
     pub fn captions_language(&self, network: Network) -> Option<LanguageCode> {
         self.text(network, "captions_language")?.parse().ok()
-    }
-
-    pub fn is_story(&self, network: Network) -> bool {
-        matches!(NetworkRules::of(network).placed(self), NetworkRules::Placed { placement: Placement::Story, .. })
     }
 
     pub fn has_document(&self, network: Network) -> bool {
