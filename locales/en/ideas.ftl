@@ -55,3 +55,33 @@ fault-title = An idea needs a title. The previous one was kept.
 fault-note = Notes can be up to 8,000 characters. The previous note was kept.
 # In Compose.
 from-idea = From the idea
+# Beside the plan.
+ticked-first = Ticked ones go into your next posts.
+none-open = Your writer suggests ideas with the next plan.
+# $count (Number)
+more = { $count } more
+fewer = Show fewer
+# $title (String)
+drop = Drop “{ $title }”
+kind-own = Your idea
+kind-know-how = General advice
+kind-doubt = What customers wonder
+kind-look = From your photos
+kind-season = For the season
+kind-again = An offer from a new angle
+kind-ask = Only you can answer this
+kind-customer = A customer asked
+answer = Answer
+your-answer = Your answer
+answer-hint = It’s saved as a fact, and becomes a draft in your words.
+answered = Answer saved as a draft
+# In the inbox.
+make-post = Make this a post
+question-words = What your writer will get
+question-hint = Take out anything else that’s personal. The rest of the conversation stays private.
+question-save = Add to my next posts
+question-saved = Your next plan will answer this question
+# On a planned post.
+general-advice = General advice
+general-not-facts = not from your facts
+general-read = This advice is the writer’s own, so read it first. Prices, hours and contact details were compared with your facts

@@ -160,6 +160,7 @@ mod tests {
             },
             status: None,
             photo: None,
+            suggested: None,
         }
     }
 

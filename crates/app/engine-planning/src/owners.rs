@@ -119,7 +119,7 @@ fn describe(record: &Record) -> Option<(SharedKind, String)> {
                 Type::Automation => SharedKind::Automations,
                 Type::SavedSearch | Type::Competitor | Type::TrendSource => SharedKind::Sources,
                 Type::IdeaDay | Type::IdeaPhoto | Type::ImageCard | Type::Subtitles | Type::ModelPolicy => return None,
-                Type::CardDesign | Type::Reel => return None,
+                Type::SuggestedIdea | Type::CardDesign | Type::Reel => return None,
                 _ => SharedKind::Other,
             };
             (kind, document.title())

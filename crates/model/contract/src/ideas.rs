@@ -1,6 +1,7 @@
 //! Ideas: what may become a post, on a board of columns.
 
-use domain::id::{ColumnId, IdeaId, MediaId, PersonaId, PostId};
+pub use domain::document::suggested_idea::IdeaKind;
+use domain::id::{ColumnId, ConversationId, IdeaId, MediaId, PersonaId, PostId};
 use domain::idea::{Idea, IdeaText};
 use domain::post::PostStatus;
 use jiff::civil::{Date, Time};
@@ -34,6 +35,48 @@ pub struct IdeaView {
     /// A photo that was saved with it on a phone.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub photo: Option<MediaId>,
+    /// Set if a writer or a customer worded its title, which is then no fact about the business.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub suggested: Option<IdeaKind>,
+}
+
+/// A persona's ideas that wait for a post, the ticked ones first. `delete_idea` drops one for good.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct ListOpenIdeas {
+    /// May be left out if there is only one.
+    pub persona: Option<PersonaId>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OpenIdea {
+    pub idea: IdeaId,
+    pub title: String,
+    /// As in [`IdeaView`].
+    pub suggested: Option<IdeaKind>,
+    /// It has left the board's first column.
+    pub ticked: bool,
+    /// What `answer_question` takes, if it is a question.
+    pub question: Option<String>,
+}
+
+/// Has the next plan prefer an idea, by moving it to the board's second column. Unticking moves it back to the first.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct TickIdea {
+    pub idea: IdeaId,
+    pub ticked: bool,
+}
+
+/// Makes a customer's question a ticked idea, so that a writer answers it in the next plan.
+///
+/// The customer's name and handle, addresses and long numbers are left out, and nothing links the idea to the conversation.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SaveCustomerQuestion {
+    pub conversation: ConversationId,
+    /// The words for the writer, up to 200 characters.
+    pub text: String,
 }
 
 /// Adds an idea at the head of a column, or changes the one that is named.

@@ -127,11 +127,11 @@ macro_rules! commands {
             promotions::ListPromotions => Vec<promotions::PromotionView>, "list_promotions", Reads[Documents, Posts, Personas];
             promotions::ListGiftDays => Vec<promotions::GiftDay>, "list_gift_days", Reads[Documents, Personas];
             promotions::DismissGiftDay => program::Saved, "dismiss_gift_day", Writes[Documents];
-            questions::ListQuestions => questions::Questions, "list_questions", Reads[Documents, Personas];
-            questions::AnswerQuestion => questions::Answer, "answer_question", Writes[Documents, Posts, Media];
+            questions::ListQuestions => questions::Questions, "list_questions", Reads[Documents, Personas, Ideas];
+            questions::AnswerQuestion => questions::Answer, "answer_question", Writes[Documents, Posts, Media, Ideas];
             questions::SkipQuestion => program::Saved, "skip_question", Writes[Documents];
             questions::CopyQuestions => String, "copy_questions", Writes[Documents];
-            questions::ImportAnswers => Vec<questions::Answer>, "import_answers", Writes[Documents, Posts, Media];
+            questions::ImportAnswers => Vec<questions::Answer>, "import_answers", Writes[Documents, Posts, Media, Ideas];
             dates::GetDates => dates::Dates, "get_dates", Reads[Documents, Personas];
             dates::ListCountries => Vec<(String, String)>, "list_countries", Reads[Program];
             dates::SetCountry => program::Saved, "set_country", Writes[Documents];
@@ -397,6 +397,9 @@ macro_rules! commands {
             ideas::SaveColumn => program::Saved, "save_column", Writes[Ideas];
             ideas::MoveColumn => program::Saved, "move_column", Writes[Ideas];
             ideas::DeleteColumn => program::Saved, "delete_column", Writes[Ideas];
+            ideas::ListOpenIdeas => Vec<ideas::OpenIdea>, "list_open_ideas", Reads[Ideas, Posts, Documents, Personas];
+            ideas::TickIdea => program::Saved, "tick_idea", Writes[Ideas];
+            ideas::SaveCustomerQuestion => ideas::IdeaSaved, "save_customer_question", Writes[Ideas, Documents];
             listening::ListSearches => Vec<listening::SearchView>, "list_searches", Reads[Program, Accounts, Documents, Listening];
             listening::SaveSearch => listening::SearchSaved, "save_search", Writes[Documents];
             listening::DeleteSearch => program::Saved, "delete_search", Writes[Documents];

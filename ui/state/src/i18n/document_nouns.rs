@@ -29,6 +29,7 @@ impl super::DocumentNounsTexts {
             Type::HandedOut => self.handed_out(),
             Type::IdeaPhoto => self.idea_photo(),
             Type::IdeaDay => self.idea_day(),
+            Type::SuggestedIdea => self.root().ideas.idea(),
             Type::Instruction | Type::PostWish => self.instruction(),
             Type::OwnerNote => self.owner_note(),
             Type::PhotoToTake => self.root().shots.noun(),

@@ -176,6 +176,9 @@ pub(super) async fn unused_ideas(call: &Call) -> Result<Vec<Recommendation>, Api
     let (t, now) = (engine.texts().recommendations, engine.now());
     let mut ideas = engine.store.ideas().await.map_err(storage)?;
     ideas.retain(|idea| !idea.deleted && idea.post.is_none() && call.shows(None, &idea.owners));
+    // the plan has its own list of those
+    let suggested = engine_planning::ideas::suggested_kinds(engine).await?;
+    ideas.retain(|idea| !suggested.contains_key(&idea.id));
     ideas.sort_by_key(|idea| idea.created_at);
     let found = ideas.into_iter().map(|idea| Recommendation {
         key: format!("idea:{}", idea.id),

@@ -2,18 +2,20 @@ use std::collections::BTreeMap;
 
 use contract::ApiError;
 use contract::ideas::{
-    ColumnView, DatedIdea, DeleteColumn, DeleteIdea, DraftIdea, GetIdeas, IdeaBoard, IdeaSaved, IdeaView,
-    ListDatedIdeas, MoveColumn, MoveIdea, SaveColumn, SaveIdea, SetIdeaDay,
+    ColumnView, DatedIdea, DeleteColumn, DeleteIdea, DraftIdea, GetIdeas, IdeaBoard, IdeaKind, IdeaSaved, IdeaView,
+    ListDatedIdeas, MoveColumn, MoveIdea, SaveColumn, SaveIdea, SetIdeaDay, TickIdea,
 };
 use contract::posts::Written;
 use contract::program::Saved;
 use domain::document::idea_day::IdeaDay;
 use domain::document::idea_photo::IdeaPhoto;
+use domain::document::suggested_idea::SuggestedIdea;
 use domain::id::{ColumnId, IdeaId, PersonaId, PostId};
 use domain::idea::{Board, Idea, IdeaText};
 use domain::post::{Content, Draft, Image, Target};
 use domain::{Key, Mutation, Record, Reject};
 use engine_core::dispatch::{Call, handler};
+use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use engine_media::library::notes::described_only_by;
 
@@ -28,10 +30,16 @@ async fn get_ideas(call: &Call, _: GetIdeas) -> Result<IdeaBoard, ApiError> {
     let mut ideas: BTreeMap<IdeaId, Idea> = ideas.into_iter().map(|idea| (idea.id, idea)).collect();
     let photos = call.engine.documents::<IdeaPhoto>().await?;
     let photos: BTreeMap<_, _> = photos.iter().filter_map(|photo| photo.text.idea.zip(photo.text.media)).collect();
+    let suggested = suggested_kinds(&call.engine).await?;
     let mut view = |idea: IdeaId| {
         let idea = ideas.remove(&idea)?;
         let status = idea.post.and_then(|post| statuses.get(&post).copied());
-        Some(IdeaView { status, photo: photos.get(&idea.id).copied(), idea })
+        Some(IdeaView {
+            status,
+            photo: photos.get(&idea.id).copied(),
+            suggested: suggested.get(&idea.id).copied(),
+            idea,
+        })
     };
     let columns = board.columns.into_iter().map(|column| ColumnView {
         column: column.id,
@@ -39,6 +47,35 @@ async fn get_ideas(call: &Call, _: GetIdeas) -> Result<IdeaBoard, ApiError> {
         ideas: column.ideas.into_iter().filter_map(&mut view).collect(),
     });
     Ok(IdeaBoard { columns: columns.collect() })
+}
+
+/// Of the ideas whose titles a writer or a customer worded, the dropped ones too.
+///
+/// # Errors
+/// The workspace can't be read.
+pub async fn suggested_kinds(engine: &Engine) -> Result<BTreeMap<IdeaId, IdeaKind>, ApiError> {
+    let marks = engine.documents::<SuggestedIdea>().await?;
+    Ok(marks.iter().filter_map(|mark| mark.text.idea.zip(mark.text.kind)).collect())
+}
+
+#[handler]
+async fn tick_idea(call: &Call, command: TickIdea) -> Result<Saved, ApiError> {
+    let TickIdea { idea, ticked } = command;
+    let board = board(call).await?;
+    let (own, _) = board.place(idea).ok_or(Reject::NotFound)?;
+    let is_ticked = board.columns.first().is_some_and(|first| first.id != own);
+    if is_ticked == ticked {
+        return Ok(Saved { undo: None });
+    }
+    let mutation = match board.columns.get(usize::from(ticked)) {
+        Some(column) => Mutation::MoveIdea { idea, column: column.id, before: None },
+        // the other columns were deleted
+        None => {
+            let column = Board::FIRST.into_iter().skip(1).find(|column| *column != own).ok_or(Reject::NotFound)?;
+            Mutation::AddColumn { column, name: String::new(), before: None, ideas: vec![idea] }
+        }
+    };
+    call.saved(mutation).await
 }
 
 #[handler]
@@ -174,7 +211,9 @@ pub async fn draft_of(call: &Call, persona: Option<PersonaId>) -> Result<Draft, 
     Ok(Draft { persona, targets, link_tags: text.link_tags, ..Draft::default() })
 }
 
-async fn board(call: &Call) -> Result<Board, ApiError> {
+/// # Errors
+/// The workspace can't be read.
+pub async fn board(call: &Call) -> Result<Board, ApiError> {
     match call.engine.store.record(Key::Board(Board::ID)).await.map_err(storage)? {
         Some(Record::Board(board)) => Ok(board),
         _ => Ok(Board::blank()),

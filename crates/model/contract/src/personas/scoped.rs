@@ -71,6 +71,8 @@ const FOLLOWING: &[&str] = &[
     ideas::DraftIdea::NAME,
     ideas::GetIdeas::NAME,
     ideas::ListDatedIdeas::NAME,
+    ideas::ListOpenIdeas::NAME,
+    ideas::SaveCustomerQuestion::NAME,
     ideas::SaveIdea::NAME,
     image_cards::ListCardTemplates::NAME,
     image_cards::ListOutdatedCards::NAME,

@@ -129,6 +129,7 @@ types! {
     instruction::Instruction, "instruction", Named;
     post_languages::PostLanguages, "post_languages", Named;
     post_wish::PostWish, "post_wish", Named;
+    suggested_idea::SuggestedIdea, "suggested_idea", Named;
     post_story::PostStory, "post_story", Named;
     photo_to_take::PhotoToTake, "photo_to_take", Named;
 }

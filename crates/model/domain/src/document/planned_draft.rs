@@ -62,6 +62,9 @@ pub struct Topic {
     /// Code took it out of a page or a file, and no writer chose it. Its draft waits until a person keeps or edits it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_passage: bool,
+    /// It gives the trade's general advice, which no source bears out. The source's text supports only what it says of the business.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_general: bool,
     pub idea: Option<IdeaId>,
     pub campaign: Option<DocumentId>,
     /// The fact of the owner's item that it tells of.
@@ -180,6 +183,11 @@ impl Topic {
     /// The item, campaign or holiday that it tells of.
     pub fn subject(&self) -> Option<Subject> {
         self.item.map(Subject::Item).or(self.campaign.map(Subject::Campaign)).or(self.holiday.map(Subject::Holiday))
+    }
+
+    /// Its idea, if the owner's words in that are its source. A suggested idea only gives a post its subject.
+    pub fn owners_idea(&self) -> Option<IdeaId> {
+        self.idea.filter(|_| self.kind == TopicKind::Idea)
     }
 
     fn check(&self) -> Result<(), FieldError> {

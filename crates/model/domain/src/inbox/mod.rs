@@ -4,6 +4,7 @@ mod answer;
 mod history;
 mod marks;
 mod progress;
+mod question;
 mod readers;
 mod rights;
 
