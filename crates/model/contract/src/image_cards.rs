@@ -21,6 +21,8 @@ use crate::posts::Written;
 pub struct ListCardTemplates {
     /// Only this persona's saved templates, and the shared ones.
     pub persona: Option<PersonaId>,
+    /// Also `before_after` and `collage`, which take `more_photos`.
+    pub several_photos: bool,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
