@@ -155,7 +155,10 @@ async fn change_photo_on_card(
     let index = command.slide;
     let earlier = old.recipe.card.slides.get(index).ok_or_else(no_slide)?;
     let described_start = described_alt_text(earlier, "")?;
-    let slide = Slide { photo: command.photo, focus: Focus::Center, ..earlier.clone() };
+    if command.place >= earlier.photos_max() {
+        return Err(bad_field("place", "The slide has no such photo. Its first photo is number 0."));
+    }
+    let slide = earlier.clone().with_photo(command.place, command.photo);
     let mut recipe = old.undrawn();
     let Prepared { slide, alt, .. } = prepared(call, slide).await?;
     let shortened = swap.shortened(&alt);

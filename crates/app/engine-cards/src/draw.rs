@@ -23,18 +23,23 @@ pub(crate) fn picture(folder: &Folder, id: MediaId, quality: ImageSize) -> Resul
     Ok(bytes.and_then(|bytes| cards::Picture::decode(&bytes).ok()))
 }
 
-/// The slide's words as sentences, then its photo's description.
-pub fn alt_text(slide: &Slide, photo_alt: &str) -> Result<String, ApiError> {
+/// The slide's words as sentences, then the description of each of its photos, after its label if it has one.
+pub fn alt_text(slide: &Slide, photo_alts: &[&str]) -> Result<String, ApiError> {
     let mut fields = slide.fields.clone();
+    let labels = Slide::PHOTO_LABELS.map(|id| fields.remove(id).filter(|_| !slide.more_photos.is_empty()));
     // a screen reader can't see that it is struck through
     if let (Some(old), Some(price)) = (fields.remove(Slide::OLD_PRICE), fields.get_mut("price")) {
         *price = format!("{old} → {price}");
     }
     let words = cards::words(built_in(&slide.template)?, &fields);
     // the owner's line about a photo is its description and its headline
-    let photo_alt = if words.iter().any(|text| text == photo_alt) { "" } else { photo_alt };
+    let described = (0..slide.photos_max()).map(|place| {
+        let photo_alt = photo_alts.get(place).copied().filter(|alt| words.iter().all(|text| text != alt));
+        let parts = labels.get(place).and_then(Option::as_deref).into_iter().chain(photo_alt);
+        Vec::from_iter(parts.filter(|part| !part.is_empty())).join(": ")
+    });
     let mut alt = String::new();
-    for text in words.iter().map(String::as_str).chain([photo_alt]).filter(|text| !text.is_empty()) {
+    for text in words.iter().cloned().chain(described).filter(|text| !text.is_empty()) {
         if !alt.is_empty() {
             alt.push_str(if alt.ends_with(['.', '!', '?', ':', '…', '。', '！', '？', '؟']) {
                 " "
@@ -47,15 +52,15 @@ pub fn alt_text(slide: &Slide, photo_alt: &str) -> Result<String, ApiError> {
     Ok(alt.chars().take(Content::ALT_MAX).collect())
 }
 
-/// The slide's words, then a writer's `description` of its photo in place of the library's.
+/// The slide's words, then a writer's `description` of its photos in place of the library's.
 pub fn described_alt_text(slide: &Slide, description: &str) -> Result<String, ApiError> {
-    Ok(format!("{} – {description}", alt_text(slide, "")?))
+    Ok(format!("{} – {description}", alt_text(slide, &[])?))
 }
 
 /// A slide that has been checked.
 pub(crate) struct Prepared {
     pub slide: Slide,
-    pub photo: Option<Media>,
+    pub photos: Vec<Media>,
     pub alt: String,
 }
 
@@ -63,13 +68,15 @@ pub(crate) struct Prepared {
 pub(crate) async fn prepared(call: &Call, slide: Slide) -> Result<Prepared, ApiError> {
     check_fields(built_in(slide.template.trim())?, &slide.fields)?;
     let slide = slide.checked().map_err(invalid)?;
-    let photo = match slide.photo {
-        Some(photo) => Some(brand::photo(&call.engine, photo).await?),
-        None if slide.focus == Focus::Center => None,
-        None => return Err(bad_field("focus", "A focus needs a photo. Add one, or leave out the focus.")),
-    };
-    let alt = alt_text(&slide, photo.as_ref().map_or("", |photo| &photo.alt))?;
-    Ok(Prepared { slide, photo, alt })
+    if slide.photo.is_none() && slide.focus != Focus::Center {
+        return Err(bad_field("focus", "A focus needs a photo. Add one, or leave out the focus."));
+    }
+    let mut photos = Vec::new();
+    for photo in Vec::from_iter(slide.photos()) {
+        photos.push(brand::photo(&call.engine, photo).await?);
+    }
+    let alt = alt_text(&slide, &Vec::from_iter(photos.iter().map(|photo| photo.alt.as_str())))?;
+    Ok(Prepared { slide, photos, alt })
 }
 
 /// Refuses a slide that lacks a required field.

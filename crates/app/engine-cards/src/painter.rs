@@ -95,7 +95,8 @@ impl Painter {
         warnings
     }
 
-    pub fn draw(&self, page: &Page, photo: Option<&drawn::Photo>) -> Result<Painted, ApiError> {
+    /// `photos` are the slide's, in their order.
+    pub fn draw(&self, page: &Page, photos: &[drawn::Photo]) -> Result<Painted, ApiError> {
         let narrow = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
         let template = built_in(&page.slide.template)?;
         let fields = &page.slide.fields;
@@ -105,13 +106,16 @@ impl Painter {
         let brand = &self.brand;
         let headline_font = self.headline_font.as_ref();
         let design = &design(&page.design, page.slide.focus);
-        let marked = |photo: &drawn::Photo| drawn::Photo {
-            picture: photo.picture.clone().marked(page.slide.subject_box()),
-            full_size: photo.full_size,
+        let marked = |(place, photo): (usize, &drawn::Photo)| {
+            let subject = page.slide.photos().nth(place).and_then(|id| page.slide.subject_of(id)?.within(id));
+            drawn::Photo { picture: photo.picture.clone().marked(subject), full_size: photo.full_size }
         };
-        let photo = photo.map(marked);
-        let photo = photo.as_ref();
-        let card = drawn::Card { look: self.look, design, template, fields, photo, brand, headline_font, size, slide };
+        let photos = Vec::from_iter(photos.iter().enumerate().map(marked));
+        let photo = photos.first();
+        let more_photos = photos.get(1..).unwrap_or_default();
+        let look = self.look;
+        let card =
+            drawn::Card { look, design, template, fields, photo, more_photos, brand, headline_font, size, slide };
         let drawn::Drawn { mut rendered, photo, has_logo, next } =
             drawn::draw(&card).map_err(|error| internal(&error))?;
         let warnings = self.warnings(std::mem::take(&mut rendered.findings), page.index);

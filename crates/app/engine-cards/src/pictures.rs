@@ -55,7 +55,7 @@ type SharedPhoto = Arc<OnceLock<Result<cards::Picture, ApiError>>>;
 struct Missing {
     page: Page,
     size: CardSize,
-    photo: Option<(MediaId, SharedPhoto)>,
+    photos: Vec<(MediaId, SharedPhoto)>,
 }
 
 /// A picture that is on disk.
@@ -75,8 +75,8 @@ fn missing(recipe: &Recipe, sizes: &[CardSize]) -> Vec<Missing> {
             let points = card.slides.iter().filter_map(Slide::point).collect();
             let page =
                 Page { slide: slide.clone(), design, index, count: card.slides.len(), points, size: size.pixels() };
-            let photo = slide.photo.map(|id| (id, Arc::clone(photos.entry(id).or_default())));
-            missing.push(Missing { page, size, photo });
+            let photos = slide.photos().map(|id| (id, Arc::clone(photos.entry(id).or_default()))).collect();
+            missing.push(Missing { page, size, photos });
         }
     }
     missing
@@ -95,9 +95,12 @@ pub(crate) fn preview(mut rendered: cards::Rendered) -> Result<Vec<u8>, cards::E
 impl Missing {
     /// Writes it as a JPEG, because Instagram and TikTok take no PNG. Blocks.
     fn draw(self, painter: &Painter, folder: &Folder, card: &ImageCard, now: Timestamp) -> Result<Stored, ApiError> {
-        let photo = self.photo.map(|(id, shared)| shared.get_or_init(|| painter.photo(id)).clone()).transpose()?;
-        let photo = photo.map(|picture| cards::looks::Photo { picture, full_size: None });
-        let Painted { rendered, warnings, .. } = painter.draw(&self.page, photo.as_ref())?;
+        let mut photos = Vec::new();
+        for (id, shared) in self.photos {
+            let picture = shared.get_or_init(|| painter.photo(id)).clone()?;
+            photos.push(cards::looks::Photo { picture, full_size: None });
+        }
+        let Painted { rendered, warnings, .. } = painter.draw(&self.page, &photos)?;
         let bytes = rendered.jpeg().map_err(|error| internal(&error))?;
         let preview = preview(rendered).map_err(|error| internal(&error))?;
         let picture = Picture { media: MediaId::of(&bytes), slide: self.page.index, size: self.size };

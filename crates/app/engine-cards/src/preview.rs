@@ -59,7 +59,7 @@ pub(crate) async fn preview(call: &Call, command: PreviewDesign) -> Result<Desig
     let call = &call.for_persona(persona.or(call.persona())).await?;
     let design = command.design.checked().map_err(invalid)?;
     let look = looks::requested(command.look, looks::of(call).await?, style)?;
-    let Prepared { slide, photo, alt } = prepared(call, slide).await?;
+    let Prepared { slide, photos, alt } = prepared(call, slide).await?;
     let side = side.unwrap_or(imaging::PREVIEW_SIDE).clamp(SIDE_MIN, SIDE_MAX);
     let (index, count) = position.unwrap_or((0, 1));
     if index >= count || count > Content::IMAGES_MAX {
@@ -74,8 +74,8 @@ pub(crate) async fn preview(call: &Call, command: PreviewDesign) -> Result<Desig
     let branding = brand::of(call).await?;
     call.decoding(move || {
         let painter = Painter::new(folder, ImageSize::Preview, branding, style, look)?;
-        let photo = photo.map(|photo| small_copy(&painter, &photo)).transpose()?;
-        reply(painter.draw(&page, photo.as_ref())?, alt)
+        let photos = photos.iter().map(|photo| small_copy(&painter, photo)).collect::<Result<Vec<_>, _>>()?;
+        reply(painter.draw(&page, &photos)?, alt)
     })
     .await
 }
@@ -152,7 +152,7 @@ async fn preview_look(call: &Call, command: PreviewLook) -> Result<LookPreview, 
             // nobody asked for this one, so the look is shown without it if it isn't on this computer
             None => own_photo.and_then(|photo| small_copy(&painter, &photo).ok()),
         };
-        let painted = painter.draw(&page, photo.as_ref())?;
+        let painted = painter.draw(&page, photo.as_slice())?;
         let is_small = photo.is_some_and(|photo| photo.size().width < PHOTO_WIDTH_MIN);
         let mut notes = Vec::from_iter(is_small.then_some(LookNote::SmallPhoto));
         if !painted.has_logo {

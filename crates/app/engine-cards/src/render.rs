@@ -63,8 +63,9 @@ impl Destination {
 
 /// The slides and the style that a request describes, starting from `earlier`.
 async fn design(call: &Call, command: &RenderCard, earlier: &ImageCard) -> Result<(Vec<Slide>, Style), ApiError> {
-    let RenderCard { template, fields, photo, focus, slides, style, .. } = command;
-    let is_single = template.is_some() || !fields.is_empty() || photo.is_some() || focus.is_some();
+    let RenderCard { template, fields, photo, more_photos, focus, slides, style, .. } = command;
+    let has_photos = photo.is_some() || more_photos.is_some();
+    let is_single = template.is_some() || !fields.is_empty() || has_photos || focus.is_some();
     let given = if slides.is_empty() { &earlier.slides } else { slides };
     if !is_single && !given.is_empty() {
         return Ok((given.clone(), style.unwrap_or(earlier.style)));
@@ -72,7 +73,11 @@ async fn design(call: &Call, command: &RenderCard, earlier: &ImageCard) -> Resul
     if !slides.is_empty() || given.len() > 1 {
         return Err(bad_field("slides", "Give a carousel’s templates, fields and photos inside `slides`."));
     }
-    let default = if photo.is_some() { "headline" } else { "statement" };
+    let default = match (photo, more_photos.as_deref()) {
+        (_, Some([_, ..])) => Slide::COLLAGE,
+        (Some(_), _) => "headline",
+        (None, _) => "statement",
+    };
     let mut slide = given.first().cloned().unwrap_or(Slide { template: default.to_owned(), ..Slide::default() });
     let mut own_style = earlier.style;
     if let Some(name) = template {
@@ -81,10 +86,15 @@ async fn design(call: &Call, command: &RenderCard, earlier: &ImageCard) -> Resul
         slide.fields = template.fields.into_iter().chain(slide.fields).collect();
         slide.fields.retain(|id, _| templates::has_field(built_in, id));
         slide.template = template.template;
+        slide.more_photos.truncate(slide.photos_max() - 1);
         own_style = if template.name.is_empty() { own_style } else { template.style };
     }
     slide.fields.extend(fields.clone());
-    let slide = Slide { photo: photo.or(slide.photo), focus: focus.unwrap_or(slide.focus), ..slide };
+    slide.photo = photo.or(slide.photo);
+    slide.focus = focus.unwrap_or(slide.focus);
+    if let Some(photos) = more_photos {
+        slide.more_photos.clone_from(photos);
+    }
     Ok((vec![slide], style.unwrap_or(own_style)))
 }
 
@@ -206,16 +216,20 @@ pub async fn add_card(call: &Call, draft: &mut Draft, card: RenderCard) -> Resul
     add_designed_card(call, draft, RenderDesign { card, ..RenderDesign::default() }).await
 }
 
-/// The files in the draft that a new card replaces: the earlier card, or else its photo, with their copies.
+/// The files in the draft that a new card replaces: the earlier card, or else its photos, with their copies.
 async fn replaced(call: &Call, command: &RenderCard, draft: &Draft) -> Result<BTreeSet<MediaId>, ApiError> {
     let files = draft.images();
     if let Some(earlier) = command.card {
         let mut found = cards_shown_by(&call.engine, &files).await?.into_iter();
         return Ok(found.find(|one| one.card.id == earlier).map(|one| one.files()).unwrap_or_default());
     }
-    let Some(photo) = command.photo else { return Ok(BTreeSet::new()) };
+    let photos = Vec::from_iter(command.photo.iter().chain(command.more_photos.iter().flatten()).copied());
+    if photos.is_empty() {
+        return Ok(BTreeSet::new());
+    }
     let records = call.engine.store.media(&Vec::from_iter(files)).await.map_err(storage)?;
-    let is_photo = |media: &&Media| media.id == photo || media.made_from.is_some_and(|made| made.media == photo);
+    let is_photo =
+        |media: &&Media| photos.contains(&media.id) || media.made_from.is_some_and(|made| photos.contains(&made.media));
     Ok(records.iter().filter(is_photo).map(|media| media.id).collect())
 }
 

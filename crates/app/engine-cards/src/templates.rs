@@ -16,7 +16,7 @@ use crate::invalid;
 
 pub(crate) fn built_in(id: &str) -> Result<&'static cards::Template, ApiError> {
     cards::template(id).ok_or_else(|| {
-        let ids: Vec<&str> = cards::templates().iter().map(|template| template.id).collect();
+        let ids: Vec<&str> = cards::all_templates().map(|template| template.id).collect();
         bad_field("template", format!("There is no such template. The built-in ones are {}.", ids.join(", ")))
     })
 }
@@ -68,7 +68,8 @@ fn view(template: &cards::Template) -> TemplateView {
 #[handler]
 async fn list_card_templates(call: &Call, command: ListCardTemplates) -> Result<CardTemplates, ApiError> {
     let call = call.for_persona(command.persona.or(call.persona())).await?;
-    let built_in = cards::templates().iter().map(view).collect();
+    let several = if command.several_photos { cards::templates_of_several_photos() } else { &[] };
+    let built_in = cards::templates().iter().chain(several).map(view).collect();
     Ok(CardTemplates { built_in, saved: call.documents().await? })
 }
 

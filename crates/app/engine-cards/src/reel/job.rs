@@ -257,7 +257,8 @@ async fn deliver(call: &Call, wish: &Wish, sizes: Sizes) -> Result<RenderState, 
         made.store(engine).await?;
         return Ok(RenderState::Done { video, warnings: made.warnings, undo: Vec::new() });
     };
-    if engine.post(id).await?.deleted {
+    let stored = engine.post(id).await?;
+    if stored.deleted || wish.is_overtaken_by(&stored) {
         return Ok(RenderState::Cancelled);
     }
     let mut swap = Swap::new(Destination::of(call, Some(id), &[]).await?);
@@ -333,7 +334,7 @@ pub(crate) async fn remake(
     Ok(())
 }
 
-/// Takes up the wishes that no process works on. Returns whether another process has any.
+/// Takes up the wishes that no process works on, and stops those that are overtaken. Returns whether another process has any.
 async fn take_up(host: &Host, engine: &Shared) -> Result<bool, ApiError> {
     if wishes::stored(engine).await?.is_empty() {
         return Ok(false);
@@ -347,6 +348,12 @@ async fn take_up(host: &Host, engine: &Shared) -> Result<bool, ApiError> {
             if !wish.is_wanted(engine).await {
                 wishes.remove(engine, id).await?;
             }
+            continue;
+        }
+        if wish.is_overtaken(engine).await {
+            renders::cancel_where(engine, |render| render.id == id);
+            wishes.remove(engine, id).await?;
+            engine.announce(&[Tag::Uploads], Origin::Scheduler);
             continue;
         }
         let Some(claim) = Claim::take(engine, id)? else {

@@ -55,6 +55,17 @@ impl Wish {
         is_editable(post) && pictures_of(&post.draft) == self.pictures && (is_untouched || !self.render.planned)
     }
 
+    /// Whether its post has lost a picture that it is being made from, as after an undo.
+    pub fn is_overtaken_by(&self, post: &Post) -> bool {
+        self.render.is_running() && !self.pictures.is_subset(&pictures_of(&post.draft))
+    }
+
+    /// As [`Self::is_overtaken_by`], for its stored post.
+    pub async fn is_overtaken(&self, engine: &Engine) -> bool {
+        let Some(post) = self.render.post else { return false };
+        engine.post(post).await.is_ok_and(|post| self.is_overtaken_by(&post))
+    }
+
     /// Whether its stored post still [suits](Self::suits) it. A failed render's lines stay for as long as the post is unsent.
     pub async fn is_wanted(&self, engine: &Engine) -> bool {
         let Some(post) = self.render.post else { return true };
@@ -155,8 +166,15 @@ pub(super) async fn all_renders(engine: &Engine) -> Result<Vec<ReelRender>, ApiE
 /// The database can't be read.
 #[boxed::boxed]
 pub async fn rendering(engine: &Engine) -> Result<BTreeSet<PostId>, ApiError> {
-    let running = all_renders(engine).await?.into_iter().filter(ReelRender::is_running);
-    Ok(running.filter_map(|render| render.post).collect())
+    let mut running = all_renders(engine).await?;
+    running.retain(ReelRender::is_running);
+    for wish in stored(engine).await? {
+        // it is about to be stopped, and will give its post nothing
+        if wish.is_overtaken(engine).await {
+            running.retain(|render| render.id != wish.render.id);
+        }
+    }
+    Ok(running.into_iter().filter_map(|render| render.post).collect())
 }
 
 /// # Errors

@@ -94,7 +94,7 @@ pub(super) fn draw(folder: &Folder, language: Language, library: &Library, then:
                 photo: photo.map(|photo| photo.id),
                 ..Slide::default()
             };
-            card.alts.push(engine_cards::alt_text(&slide, photo.map_or("", |photo| &photo.alt))?);
+            card.alts.push(engine_cards::alt_text(&slide, photo.map(|photo| photo.alt.as_str()).as_slice())?);
             card.slides.push(slide);
         }
         let designs = vec![looks::Design { variation, ..looks::Design::default() }; slides.len()];

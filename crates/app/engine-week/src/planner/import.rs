@@ -78,7 +78,10 @@ pub(super) async fn import_answer(
     answer.leave_touched(&planner.history);
     let Assigned { week, posts, missing } = steps::assign(&planner, answer, &mut result).await?;
 
-    let checked = steps::check(week, answer.remarks(), posts).await?;
+    let mut checked = steps::check(week, answer.remarks(), posts).await?;
+    if let Some(asked) = &answer.asked {
+        asked.keep_sound_drafts(&mut checked);
+    }
     // without a code, only its quotations and its earlier drafts show whose plan it is
     if is_pasted && answer.plan.code.is_none() && checked.quotes_no_source() && result.unchanged == 0 && !items.are_own
     {
@@ -89,7 +92,7 @@ pub(super) async fn import_answer(
     }
     result.notes.extend(checked.left_out.iter().map(|post| notes::left_out(engine, post)));
     result.notes.extend(answer.plan.superseded.iter().map(|post| notes::superseded(engine, post)));
-    result.follow_up = follow_up(answer.code().unwrap_or(&checked.week.code), &missing, &checked.failures());
+    result.follow_up = follow_up(answer.code().unwrap_or(&checked.week.code), &missing, &checked.returned());
     result.missing = (!missing.is_empty()).then_some(missing.len());
 
     let designed = steps::design(&planner, checked, answer, &mut result).await?;

@@ -94,7 +94,7 @@ pub(super) async fn usable(
     let cards = engine.cards_with(&Vec::from_iter(in_use.iter().copied())).await?;
     let is_shown = |card: &&ImageCard| card.pictures.iter().any(|picture| in_use.contains(&picture.media));
     let shown = cards.iter().map(|card| &card.text).filter(is_shown);
-    originals.extend(shown.flat_map(|card| &card.slides).filter_map(|slide| slide.photo));
+    originals.extend(shown.flat_map(|card| &card.slides).flat_map(domain::image_cards::Slide::photos));
     let reels = reel::with_files(engine, &Vec::from_iter(files.iter().map(|file| file.id))).await?;
     let played = reels.iter().filter(|reel| reel.video.is_some_and(|video| in_use.contains(&video)));
     originals.extend(played.flat_map(|reel| reel.script.sources()));

@@ -15,7 +15,7 @@ use domain::document::idea_photo::IdeaPhoto;
 use domain::document::photo_to_take::Shot;
 use domain::document::planned_draft::Format;
 use domain::id::MediaId;
-use domain::image_cards::Slide;
+use domain::image_cards::{Slide, Style};
 use domain::looks::Subject;
 use domain::post::{Content, Draft, Image, Part};
 use domain::text::{NetworkRules, Rule, fit};
@@ -47,7 +47,7 @@ impl Shown {
         };
         Self {
             kind: Some(PictureKind::Card),
-            photos: card.card.text.slides.iter().filter_map(|slide| slide.photo).collect(),
+            photos: card.card.text.slides.iter().flat_map(Slide::photos).collect(),
             problem: card.warnings.iter().find_map(problem),
         }
     }
@@ -162,7 +162,7 @@ impl Planner {
         }
         let mut drawn = self.add_card(draft, picture).await;
         if drawn.is_err() && picture.slides.iter().any(|slide| slide.photo.is_some()) {
-            let slides = picture.slides.iter().map(|slide| Slide { photo: None, ..slide.clone() }).collect();
+            let slides = picture.slides.iter().map(|slide| slide.clone().with_photos([])).collect();
             drawn = self.add_card(draft, &Picture { slides, alt: String::new(), ..picture.clone() }).await;
         }
         drawn.map(|card| Shown::of_card(&card)).unwrap_or_else(|error| {
@@ -198,7 +198,8 @@ impl Planner {
     #[boxed::boxed]
     async fn add_card(&self, draft: &mut Draft, picture: &Picture) -> Result<CardRendered, ApiError> {
         let designs = picture.designs();
-        let card = RenderCard { slides: picture.slides.clone(), ..RenderCard::default() };
+        let style = Some(Style { scheme: picture.scheme, ..Style::default() });
+        let card = RenderCard { slides: picture.slides.clone(), style, ..RenderCard::default() };
         let design = RenderDesign { card, look: picture.look, designs };
         let drawn = engine_cards::add_designed_card(&self.call, draft, design).await?;
 

@@ -56,10 +56,10 @@ async fn planned_photos(engine: &Engine, persona: PersonaId) -> Result<Vec<Media
     }
     let cards = cards_shown_by(engine, &files.iter().copied().collect()).await?;
     let records = engine.store.media(&files).await.map_err(storage)?;
-    let photo = |file: MediaId| match cards.iter().find_map(|found| Some((found, found.slide_of(file)?))) {
-        Some((found, slide)) => found.card.text.slides.get(slide)?.photo,
-        None => Some(records.iter().find(|record| record.id == file)?.made_from.map_or(file, |made| made.media)),
+    let photos = |file: MediaId| match cards.iter().find_map(|found| Some((found, found.slide_of(file)?))) {
+        Some((found, slide)) => Some(Vec::from_iter(found.card.text.slides.get(slide)?.photos())),
+        None => Some(vec![records.iter().find(|record| record.id == file)?.made_from.map_or(file, |made| made.media)]),
     };
     let mut seen = BTreeSet::new();
-    Ok(files.iter().copied().filter_map(photo).filter(|photo| seen.insert(*photo)).collect())
+    Ok(files.iter().copied().filter_map(photos).flatten().filter(|photo| seen.insert(*photo)).collect())
 }

@@ -71,6 +71,8 @@ pub struct Post {
     pub(super) stress: String,
     /// The photo of each of `slides`.
     pub(super) slide_photos: Vec<Option<u32>>,
+    /// The photos after `photo` on a collage, or on a before and after. `None` if the writer left the field out.
+    pub(super) more_photos: Option<Vec<u32>>,
     /// Of all of its photos.
     pub(super) subjects: Marks,
     /// The writer wants its card and slides played as a video.
@@ -167,6 +169,16 @@ impl Post {
         self.wants_reel && !self.slides.is_empty() && self.poll.is_empty()
     }
 
+    /// Those of its first picture.
+    pub fn drop_photos(&mut self) {
+        self.photo = None;
+        self.more_photos = None;
+    }
+
+    pub(super) fn more_photos(&self) -> &[u32] {
+        self.more_photos.as_deref().unwrap_or_default()
+    }
+
     /// Each text that readers will see.
     pub(super) fn texts(&self) -> impl Iterator<Item = &str> {
         let slides = self.slides.iter().flat_map(|(headline, text)| [headline, text]);
@@ -232,6 +244,11 @@ fn slide(value: &Value) -> (String, String) {
     }
 }
 
+/// Its number, and its `subject`.
+fn further_photo(value: &Value) -> (Option<u32>, Option<&Value>) {
+    (number(value.get("photo").or(Some(value))), value.get("subject"))
+}
+
 /// `None` for another object, and for the brief's example.
 pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
     let text = |name: &str| plain(fields.get(name));
@@ -270,6 +287,9 @@ pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
     card.retain(|_, text| text.contains(char::is_alphanumeric));
     let points = fields.get("slides").and_then(Value::as_array).into_iter().flatten();
     let of_points = points.clone().map(|point| (number(point.get("photo")), point.get("subject")));
+    let more =
+        fields.get("more_photos").and_then(Value::as_array).map(|more| Vec::from_iter(more.iter().map(further_photo)));
+    let of_points = of_points.chain(more.iter().flatten().copied());
     let subjects = looks::marks(of_points.chain([(photo, fields.get("subject").or(subject_in_card.as_ref()))]));
     let (slides, slide_photos) = points
         .map(|point| (slide(point), number(point.get("photo"))))
@@ -291,6 +311,7 @@ pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
         note,
         support: lines(fields.get("support")),
         photo,
+        more_photos: more.map(|more| more.into_iter().filter_map(|(photo, _)| photo).collect()),
         subjects,
         alt: text("alt"),
         shot: fields.get("shot").and_then(shots::read),

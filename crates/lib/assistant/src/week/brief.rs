@@ -1,7 +1,6 @@
 //! The prompt. It needs no explanation around it, because people paste it into any chat.
 
 use domain::account::Account;
-use domain::assist::Problem;
 use domain::document::planned_draft::Topic;
 use domain::document::reel::ReelScript;
 use domain::text::link;
@@ -280,12 +279,9 @@ impl Week {
 }
 
 /// Asks the writer for the posts that are `missing`, and for those that failed a check. `None` if there are neither.
-pub fn follow_up(code: &str, missing: &[DateTime], failed: &[(DateTime, Vec<Problem>)]) -> Option<String> {
+pub fn follow_up(code: &str, missing: &[DateTime], failed: &[(DateTime, Vec<String>)]) -> Option<String> {
     let missing = missing.iter().map(|local| format!("{}: this post is missing.", slot(*local)));
-    let failed = failed.iter().map(|(local, problems)| {
-        let problems: Vec<String> = problems.iter().map(ToString::to_string).collect();
-        format!("{}: {}", slot(*local), problems.join(" "))
-    });
+    let failed = failed.iter().map(|(local, reasons)| format!("{}: {}", slot(*local), reasons.join(" ")));
     let lines = list(missing.chain(failed));
     (!lines.is_empty()).then(|| {
         format!(

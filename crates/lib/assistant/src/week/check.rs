@@ -41,6 +41,8 @@ pub struct Checked {
     pub past: Option<Date>,
     /// The unknown marks in its texts. They are among the problems too.
     pub marks: Vec<String>,
+    /// Set once its whole plan is known.
+    pub lapses: Vec<super::looks::Lapse>,
     /// See [`super::findings::of`].
     pub(super) findings: Vec<Finding>,
 }
@@ -121,7 +123,14 @@ impl<'a> Checker<'a> {
             problems.push(causes.note(Cause::PastEvent, invented(written.unwrap_or(&past.to_string()))));
         }
         let findings = causes.0;
-        Checked { topic: self.topic(post, &evidence), problems: without_repeats(problems), past, marks, findings }
+        Checked {
+            topic: self.topic(post, &evidence),
+            problems: without_repeats(problems),
+            past,
+            marks,
+            lapses: Vec::new(),
+            findings,
+        }
     }
 
     /// The values, names and statements of a post that goes out on `day`, which its evidence doesn't bear out.

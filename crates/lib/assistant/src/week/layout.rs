@@ -146,20 +146,25 @@ impl Post {
     }
 
     pub(super) fn has_card_words(&self) -> bool {
-        !(self.card.is_empty() && self.slides.is_empty() && self.poll.is_empty())
+        !(self.card.is_empty() && self.slides.is_empty() && self.poll.is_empty() && self.more_photos().is_empty())
     }
 
     /// Its card, or its carousel. Empty if the photo is shown as it is. Also returns whether the first slide shows the photo.
     pub fn slides(&self, has_photo: bool) -> (Vec<Slide>, bool) {
         let has = |id: &str| self.card.contains_key(id);
+        let has_several = !self.more_photos().is_empty();
         let (template, ids, shows_photo): (_, &[&str], _) = match () {
             () if !self.slides.is_empty() => ("carousel_first", &["text"], true),
             () if !self.poll.is_empty() || has("items") => ("list", &["items"], false),
             () if has_photo && self.card.is_empty() => return (Vec::new(), false),
             // its photo would pass for the author's portrait
             () if has("author") => ("quote", &["author"], false),
+            () if has_several && Slide::PHOTO_LABELS.into_iter().all(has) => {
+                (Slide::BEFORE_AFTER, &Slide::PHOTO_LABELS, true)
+            }
             () if has("date") => ("event", &["date", "place"], true),
             () if has("price") => ("offer", &["price", "text"], true),
+            () if has_several && !has("answer") => (Slide::COLLAGE, &["text"], true),
             () if has_photo => ("photo_panel", &["text"], true),
             () => ("statement", &["text"], false),
         };

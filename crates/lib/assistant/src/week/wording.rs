@@ -97,6 +97,8 @@ and quotations included: change the topic rather than take a poor or unrelated o
 A photo from an earlier week must make another point.
 - The card's headline goes with the photo and adds to it. A portrait's headline introduces its person. For a picture with its own \
 lettering, write `\"card\": null`.
+- For a collage of 3 or 4 photos of one theme, add `\"more_photos\": [{ \"photo\": 2345, \"subject\": \"…\" }]`; `alt` then describes each. \
+Only if two really show one thing before and after, give the later there, and their labels as the card's `before` and `after`.
 ";
 
 pub(super) fn photo_rule(form: Form) -> String {
@@ -142,7 +144,7 @@ photo. The last says how to act, and its `text` the trade and town. Reuse other 
 pub(super) const CARD_FIELDS: &str = "\
 - `card`: `headline` (up to 60 characters), `stress` (the word or two of it that matter most) and, only if needed, `text` (up to 80, \
 line breaks are kept), `price` (only the amount) for an offer, `date` and `place` for an event, or `items` (a numbered list of up to 5 \
-short lines, so not for hours or prices). A quotation's `headline` is at most 15 of its exact words in a row, and `author` who said them.";
+short lines, so not for hours or prices). A quotation's `headline` is one whole, exact sentence of up to 15 words, and `author` who said them.";
 
 pub(super) const OTHER_FIELDS: &str = "
 - `slides`: each has a `headline` (up to 50 characters) and a `text` (up to 140) that says more than it. Some networks show them as a thread.

@@ -1,6 +1,6 @@
 //! `get_change_request`, and the same request for the connected writer.
 
-use assistant::week::changes::{Answered, CODE_END, Case, Label, Outcome, Shown, Wanted};
+use assistant::week::changes::{Answered, CODE_END, Case, Label, Outcome, Restyle, Shown, Wanted};
 use assistant::week::looks::{self, Reels};
 use assistant::week::{Photo, Plan, Source, Week};
 use contract::ApiError;
@@ -142,7 +142,13 @@ pub(super) fn label_single_post(plan: &mut Plan, only: Option<Label>) {
     if let Some(label) = only.filter(|_| plan.rewrites.is_empty() && plan.posts.len() == 1)
         && let Some(post) = plan.posts.pop().map(Box::new)
     {
-        let outcome = Outcome::Rewritten { post, has_new_topic: false, drops_photo: false, left_undone: None };
+        let outcome = Outcome::Rewritten {
+            post,
+            has_new_topic: false,
+            drops_photo: false,
+            left_undone: None,
+            restyle: Restyle::default(),
+        };
         plan.rewrites.push(Answered { label, outcome });
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use assistant::week::changes::{Answered, Case, Completed, Outcome, Stated};
+use assistant::week::changes::{Answered, Case, Completed, Outcome, Restyle, Stated};
 use assistant::week::findings;
 use assistant::week::looks::{Picture, Remarks};
 use contract::ApiError;
@@ -16,7 +16,7 @@ use domain::document::post_wish::Rewrite;
 use domain::hash::ContentHash;
 use domain::id::MediaId;
 use domain::image_cards::Slide;
-use domain::looks::Design;
+use domain::looks::{Design, Layout};
 use domain::post::{Content, Draft, Image, Target};
 use domain::shown;
 use engine_assistant::facts::fact_conflicts_on;
@@ -98,6 +98,7 @@ impl Planner {
         if !completed.keeps_pictures {
             picture = self.pictures_by_writer(&week, &remarks, &placed).await?.pop().unwrap_or_default();
             keep_design(engine, entry, completed.keeps_topic, &mut picture).await?;
+            restyle(&mut picture, completed.restyle);
         }
         let one = placed.first().ok_or(Reject::NotFound)?;
         let composed = self.compose(&week, one, &picture, writer).await?;
@@ -186,7 +187,8 @@ async fn keep_design(engine: &Engine, entry: &Entry, keeps_topic: bool, picture:
     for (slide, before) in picture.slides.iter_mut().zip(old).filter(|(slide, before)| slide.photo == before.photo) {
         slide.focus = before.focus;
         slide.subject = before.subject.or(slide.subject);
-        if slide.fields.keys().eq(before.fields.keys()) {
+        slide.more_subjects.splice(0..0, before.more_subjects.iter().copied());
+        if slide.fields.keys().eq(before.fields.keys()) && slide.photos_max() == before.photos_max() {
             slide.template.clone_from(&before.template);
         }
     }
@@ -201,6 +203,21 @@ async fn keep_design(engine: &Engine, entry: &Entry, keeps_topic: bool, picture:
         picture.design.variation = design.variation;
     }
     Ok(())
+}
+
+fn restyle(picture: &mut Picture, Restyle { layout, background }: Restyle) {
+    let design = &mut picture.design;
+    // a photo that fills the card leaves no background to see
+    let shows_background = background.and(design.layout.filter(|old| *old == Layout::Inset).or(Some(Layout::Split)));
+    if let Some(layout) = layout.or(shows_background).filter(|layout| design.layout != Some(*layout)) {
+        design.layout = Some(layout);
+        design.framing = None;
+    }
+    if background.is_some() {
+        // a later variation may have the same background within a border of another colour
+        design.variation = 0;
+        picture.scheme = background;
+    }
 }
 
 fn images(content: &Content) -> &[Image] {

@@ -84,8 +84,18 @@ impl Asked {
         let was_asked_for = self.slots.contains(&place.slot.at);
         let Some(entry) = &place.entry else { return was_asked_for };
         match self.drafted.iter().find(|one| one.is_intact(entry)) {
-            Some(own) => self.round != Round::FollowUp || !own.checked.problems.is_empty(),
+            Some(own) => {
+                self.round != Round::FollowUp || !(own.checked.problems.is_empty() && own.checked.lapses.is_empty())
+            }
             None => was_asked_for && entry.is_unwritten(),
+        }
+    }
+
+    /// Drops a follow-up's posts that would be held in place of a draft that isn't.
+    pub fn keep_sound_drafts(&self, plan: &mut CheckedPlan) {
+        let is_sound = |at| self.drafted.iter().any(|one| one.at == at && one.checked.problems.is_empty());
+        if self.round == Round::FollowUp {
+            plan.placed.retain(|one| one.checked.problems.is_empty() || !is_sound(one.place.slot.at));
         }
     }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use assistant::news::with_news_quoted;
-use assistant::week::looks::Remarks;
+use assistant::week::looks::{self, Lapse, Remarks};
 use assistant::week::pasted::polishes;
 use assistant::week::{Checked, Checker, Post, Week};
 use contract::ApiError;
@@ -43,6 +43,7 @@ pub(in crate::planner) async fn check(
         for (place, post) in posts {
             plan.add(&checker, place, post);
         }
+        plan.check_pictures();
         plan
     })
     .await
@@ -83,6 +84,31 @@ impl CheckedPlan {
         checked.problems.extend(self.week.repeat(post, &checked.topic, place.slot.day()));
     }
 
+    /// The owner's own words and news keep their topic, so they count towards the posts without a photo but needn't get one.
+    fn check_pictures(&mut self) {
+        let week = &self.week;
+        let is_owners = |one: &Placed| one.checked.topic.is_own() || one.checked.topic.item.is_some();
+        let has_own_photo = |one: &Placed| !one.place.own_photos(week).is_empty() || one.checked.topic.idea.is_some();
+        let mut placed = Vec::from_iter(self.placed.iter_mut().filter(|one| !has_own_photo(one)));
+        placed.sort_by_key(|one| !is_owners(one));
+        let posts = Vec::from_iter(placed.iter().map(|one| (one.place.slot.day(), &one.post)));
+        for (index, lapse) in looks::lapses(week, &self.remarks, &posts) {
+            let needs_topic = lapse == Lapse::NoPhoto;
+            if let Some(one) = placed.get_mut(index).filter(|one| !(needs_topic && (week.is_piece || is_owners(one)))) {
+                one.checked.lapses.push(lapse);
+            }
+        }
+    }
+
+    /// The slot of each post that goes back to its writer, with the reasons.
+    pub fn returned(&self) -> Vec<(DateTime, Vec<String>)> {
+        let returned = |Placed { place, checked, .. }: &Placed| {
+            let problems = checked.problems.iter().map(ToString::to_string);
+            (place.slot.when.local, Vec::from_iter(problems.chain(checked.lapses.iter().map(ToString::to_string))))
+        };
+        self.placed.iter().map(returned).filter(|(_, reasons)| !reasons.is_empty()).collect()
+    }
+
     /// The slot and the problems of each post that has any.
     pub fn failures(&self) -> Vec<(DateTime, Vec<Problem>)> {
         let failed = self.placed.iter().filter(|one| !one.checked.problems.is_empty());
@@ -101,7 +127,7 @@ fn bind_to_own_words(week: &Week, place: &Place, own: &Topic, post: &mut Post) {
     post.support.push(own.origin.clone());
     post.source = week.sources.iter().position(|source| source.topic == *own);
     if !place.own_photos(week).is_empty() {
-        post.photo = None;
+        post.drop_photos();
         post.card.clear();
         post.slides.clear();
         post.poll.clear();

@@ -17,7 +17,7 @@ use serde_json::{Map, Value};
 
 pub use self::request::follow_up;
 pub(super) use self::rewrite::KEY;
-pub use self::rewrite::{Answered, Completed, Outcome, Stated};
+pub use self::rewrite::{Answered, Completed, Outcome, Restyle, Stated};
 use super::Plan;
 use super::code::short_id;
 use crate::links::{is_hashtag, split_tail};
@@ -144,8 +144,16 @@ impl Shown {
         self.slides.iter().skip(1).map(|slide| (field(slide, "headline"), field(slide, "text"))).collect()
     }
 
+    /// Those after the first, on its first slide.
+    fn more_photos(&self) -> impl Iterator<Item = MediaId> {
+        self.slides.iter().take(1).flat_map(|slide| &slide.more_photos).copied()
+    }
+
     pub fn photos(&self) -> impl Iterator<Item = MediaId> {
-        self.photo.into_iter().chain(self.slides.iter().skip(1).filter_map(|slide| slide.photo))
+        self.photo
+            .into_iter()
+            .chain(self.more_photos())
+            .chain(self.slides.iter().skip(1).filter_map(|slide| slide.photo))
     }
 }
 

@@ -36,9 +36,11 @@ its photo, its card and its slides unless the wish is about them, or they would 
 wish into `support`. Never publish the words that only tell you what to do.
 - A client's comment is no source. Use a fact from it only if the material has it too.
 - If a wish asks for a photo and no unused one fits, take one that another post or slide shows. This outranks the rules for photos.
-- A slide that has no `text` needs none.
+- A slide that has no `text` needs none. `\"more_photos\": []` leaves a card only its first photo.
+- If asked, give the card another `\"layout\"`: `split` (no words on the photo), `inset` (the whole photo, framed) or `full` (words on \
+it). Or another `\"background\"`: `light`, `dark` or `brand`.
 - Invent nothing for a wish that needs a fact or a photo that you lack. You also can't change a post's time or networks, or a \
-picture's size, layout or colours. Do every other part of the wish, and say in `cannot` what you left and what you need for it. If no \
+picture's size or fonts. Do every other part of the wish, and say in `cannot` what you left and what you need for it. If no \
 part can be done, give only `rewrite` and `cannot`.";
 
 /// The fields that a rewrite has after its id, and that the week's shape lacks.
@@ -124,6 +126,8 @@ impl Week {
         let tags = shown.hashtags();
         lines.extend((!tags.is_empty()).then(|| format!("hashtags: {}", tags.join(" "))));
         lines.extend(photo(shown.photo).map(|number| format!("photo: {number}")));
+        let more = shown.more_photos().filter_map(|media| photo(Some(media)));
+        lines.extend(more.map(|number| format!("more_photos: {number}")));
         lines.extend(shown.card().iter().map(|(id, text)| format!("card {id}: {text}")));
         for ((headline, text), slide) in shown.points().iter().zip(shown.slides.iter().skip(1)) {
             let text = if text.is_empty() { String::new() } else { format!(" | text: {text}") };

@@ -3,6 +3,8 @@
 use domain::assist::Problem;
 use domain::document::planned_draft::Topic;
 use domain::document::post_wish::{PostWish, Wish};
+use domain::image_cards::Scheme;
+use domain::looks::Layout;
 use facts::values::read;
 use jiff::civil::Date;
 use meaning::Kind;
@@ -39,10 +41,37 @@ pub enum Outcome {
         drops_photo: bool,
         /// The writer's sentence about the part of the wishes that it didn't do.
         left_undone: Option<String>,
+        restyle: Restyle,
     },
     Cannot {
         reason: String,
     },
+}
+
+/// Another of the look's designs for the card.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Restyle {
+    pub layout: Option<Layout>,
+    pub background: Option<Scheme>,
+}
+
+impl Restyle {
+    /// Its fields may stand in the card or beside it. They are taken out, since they are none of the card's words.
+    fn take(fields: &mut Map<String, Value>) -> Self {
+        let mut name = |field: &str| {
+            let in_card = fields.get_mut("card").and_then(Value::as_object_mut).and_then(|card| card.remove(field));
+            Value::String(plain(fields.remove(field).or(in_card).as_ref()).to_lowercase())
+        };
+        let restyle = Self {
+            layout: serde_json::from_value(name("layout")).ok(),
+            background: serde_json::from_value(name("background")).ok(),
+        };
+        // a card with only these fields isn't declined
+        if restyle != Self::default() && fields.get("card").and_then(Value::as_object).is_some_and(Map::is_empty) {
+            fields.remove("card");
+        }
+        restyle
+    }
 }
 
 impl Answered {
@@ -54,12 +83,14 @@ impl Answered {
         let mut own = fields.clone();
         own.entry("support").or_insert(Value::Null);
         own.remove("slot");
+        let restyle = Restyle::take(&mut own);
         let outcome = match post(&own) {
             Some(post) => Outcome::Rewritten {
                 post: Box::new(post),
                 has_new_topic: says_yes(fields.get("new_topic")),
                 drops_photo: fields.get("photo").is_some_and(Value::is_null),
                 left_undone: reason,
+                restyle,
             },
             None => Outcome::Cannot { reason: reason? },
         };
@@ -68,11 +99,14 @@ impl Answered {
 
     /// A correction needn't repeat what the first answer said about the wish.
     pub(super) fn correct(&mut self, mut later: Outcome) {
-        if let Outcome::Rewritten { has_new_topic: had_new_topic, left_undone: earlier, .. } = &mut self.outcome
-            && let Outcome::Rewritten { has_new_topic, left_undone, .. } = &mut later
+        if let Outcome::Rewritten { has_new_topic: had_new_topic, left_undone: earlier, restyle: restyled, .. } =
+            &mut self.outcome
+            && let Outcome::Rewritten { has_new_topic, left_undone, restyle, .. } = &mut later
         {
             *has_new_topic |= *had_new_topic;
             *left_undone = left_undone.take().or(earlier.take());
+            restyle.layout = restyle.layout.or(restyled.layout);
+            restyle.background = restyle.background.or(restyled.background);
         }
         self.outcome = later;
     }
@@ -85,6 +119,7 @@ pub struct Completed {
     pub keeps_topic: bool,
     /// Its photos, card and slides are the old ones, so nothing needs drawing.
     pub keeps_pictures: bool,
+    pub restyle: Restyle,
     pub stated: Stated,
 }
 
@@ -179,11 +214,12 @@ impl Case {
 
     /// Fills in what the writer left out. `stated` is what the owner said before these wishes. `None` if the writer declined.
     pub fn complete(&self, week: &Week, outcome: &Outcome, mut stated: Stated) -> Option<Completed> {
-        let Outcome::Rewritten { post, has_new_topic, drops_photo, .. } = outcome else { return None };
+        let Outcome::Rewritten { post, has_new_topic, drops_photo, restyle, .. } = outcome else { return None };
         let mut post = (**post).clone();
         let day: Date = self.planned.local.date();
         post.day = Some(day);
         let has_words = self.words().next().is_some();
+        let restyle = if has_words { *restyle } else { Restyle::default() };
         let wants_idea = self.wishes.iter().any(|wanted| wanted.wish == Wish::AnotherIdea);
         let keeps_topic = !(wants_idea || (has_words && *has_new_topic));
 
@@ -193,7 +229,7 @@ impl Case {
         stated.cited = post.support.iter().filter(is_owners).cloned().collect();
         if !keeps_topic {
             keep_description(week, &self.shown, &mut post);
-            return Some(Completed { post, keeps_topic, keeps_pictures: false, stated });
+            return Some(Completed { post, keeps_topic, keeps_pictures: false, restyle, stated });
         }
         if post.support.len() == stated.cited.len() {
             post.support.extend(self.shown.support.lines().map(str::to_owned));
@@ -202,16 +238,21 @@ impl Case {
         if !has_words || (post.photo.is_none() && !drops_photo) {
             post.photo = self.shown.photo.and_then(|media| week.number_of(media));
         }
+        if !has_words || post.more_photos.is_none() {
+            let kept = self.shown.more_photos().filter_map(|media| week.number_of(media));
+            post.more_photos = Some(kept.filter(|_| post.photo.is_some() && !post.declines_card).collect());
+        }
         if !has_words && self.shown.slides.is_empty() {
             post.card.clear();
             post.slides.clear();
         }
         keep_description(week, &self.shown, &mut post);
-        let keeps_pictures = keep_the_rest(week, &self.shown, &mut post);
+        let keeps_pictures = keep_the_rest(week, &self.shown, &mut post)
+            && (restyle == Restyle::default() || self.shown.slides.is_empty());
         if post.title.is_empty() {
             post.title.clone_from(&self.planned.title);
         }
-        Some(Completed { post, keeps_topic, keeps_pictures, stated })
+        Some(Completed { post, keeps_topic, keeps_pictures, restyle, stated })
     }
 
     /// Drops the problems about what the owner has stated, and returns their words. Adds those that only a rewrite can have.
@@ -251,9 +292,15 @@ impl Case {
     }
 }
 
+/// Whether its first picture has the old one's photos.
+fn has_same_first_photos(week: &Week, shown: &Shown, post: &Post) -> bool {
+    let more = shown.more_photos().filter_map(|old| week.number_of(old));
+    post.photo == shown.photo.and_then(|old| week.number_of(old)) && more.eq(post.more_photos().iter().copied())
+}
+
 /// A photo that stays keeps its description, which the writer may not be able to give.
 fn keep_description(week: &Week, shown: &Shown, post: &mut Post) {
-    if post.alt.is_empty() && post.photo.is_some() && post.photo == shown.photo.and_then(|old| week.number_of(old)) {
+    if post.alt.is_empty() && post.photo.is_some() && has_same_first_photos(week, shown, post) {
         post.alt.clone_from(&shown.alt);
     }
 }
@@ -279,6 +326,6 @@ fn keep_the_rest(week: &Week, shown: &Shown, post: &mut Post) -> bool {
     if post.slide_photos.iter().all(Option::is_none) {
         post.slide_photos = slide_photos.iter().copied().take(post.slides.len()).collect();
     }
-    let has_same_photos = post.photo == number(shown.photo) && post.slide_photos == slide_photos;
+    let has_same_photos = has_same_first_photos(week, shown, post) && post.slide_photos == slide_photos;
     has_same_photos && post.card == shown.card() && post.slides == shown.points() && post.poll == shown.poll
 }

@@ -1,15 +1,17 @@
 //! The pictures of a writer's posts: which photo and which words each one shows.
 
 mod carousel;
+mod promises;
 mod reel;
 mod subject;
 
 use domain::document::plan_feedback::Preference;
 use domain::id::MediaId;
-use domain::image_cards::Slide;
+use domain::image_cards::{Scheme, Slide};
 use domain::looks::{Design, Look, Subject};
 use domain::text::link;
 
+pub use self::promises::{Lapse, lapses};
 pub use self::reel::{Reels, ask_for};
 pub(super) use self::subject::{Marks, marks};
 use super::support::spaced;
@@ -71,7 +73,9 @@ pub struct Picture {
     pub design: Design,
     /// By default the persona's.
     pub look: Option<Look>,
-    /// The writer's description of the first photo. May be empty.
+    /// Asks for the look's background that is nearest to it.
+    pub scheme: Option<Scheme>,
+    /// The writer's description of the first slide's photos. May be empty.
     pub alt: String,
     /// The photos that the writer chose. `None` stands for a number that no photo has.
     pub chosen: Vec<Option<MediaId>>,
@@ -115,17 +119,37 @@ impl Picture {
         let script = if post.is_reel() { reel::script(&slides, &poor) } else { None };
         let is_reel = script.is_some();
         let mut slides = script.unwrap_or_else(|| carousel::filled(slides));
+        let is_writers = first.is_some() && first == writers;
+        if let Some(slide) = slides.first_mut().filter(|_| is_writers) {
+            for photo in post.more_photos().iter().copied().filter_map(media) {
+                if slide.photos().count() < slide.photos_max() && slide.photos().all(|other| other != photo) {
+                    slide.more_photos.push(photo);
+                }
+            }
+        }
         for slide in &mut slides {
             slide.subject = slide.photo.and_then(|photo| subject::of(week, post, photo));
+            slide.more_subjects =
+                slide.more_photos.iter().filter_map(|photo| subject::of(week, post, *photo)).collect();
         }
+        // its description is of all the photos that it named
+        let shows_all = slides.first().is_some_and(|slide| slide.more_photos.len() == post.more_photos().len());
         Self {
             is_reel,
             bare: first.filter(|_| !post.has_card_words()),
             slides,
             design: Design { stress: post.stress.clone(), ..Design::default() },
             look: None,
-            alt: if first.is_some() && first == writers { post.alt.clone() } else { String::new() },
-            chosen: post.photo.into_iter().chain(of_points().flatten()).map(media).collect(),
+            scheme: None,
+            alt: if is_writers && shows_all { post.alt.clone() } else { String::new() },
+            chosen: post
+                .photo
+                .iter()
+                .chain(post.more_photos())
+                .copied()
+                .chain(of_points().flatten())
+                .map(media)
+                .collect(),
         }
     }
 }
