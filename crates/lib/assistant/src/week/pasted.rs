@@ -128,7 +128,7 @@ fn read_field<'a>(plan: &mut Plan, name: &str, reader: &mut Reader<'a>) -> Optio
         "plan" => plan.code = Some(text.to_owned()),
         "writer" => text.clone_into(&mut plan.writer),
         "posts" | "items" => return Some(reader.rest),
-        "business" | "look" | "general" | "backdrops" | "poor" | "preferences" => {
+        "business" | "look" | "general" | "backdrops" | "poor" | "shots" | "preferences" => {
             let value = reader.value(0, false);
             plan.remark(name, value.as_ref());
             return value.map(|_| reader.rest);

@@ -11,8 +11,7 @@ const LISTED_MAX: usize = 12;
 
 /// It may be only the words for what to show. `None` for the brief's example.
 pub(super) fn read(value: &Value) -> Option<Shot> {
-    let line =
-        |value: Option<&Value>| shortened(&Vec::from_iter(plain(value).split_whitespace()).join(" "), Shot::TEXT_MAX);
+    let line = |value: Option<&Value>| shortened(&plain(value), Shot::TEXT_MAX);
     let what = line(value.get("what").or(Some(value)));
     let how = Some(line(value.get("how"))).filter(|how| how.contains(char::is_alphabetic));
     what.contains(char::is_alphabetic).then(|| Shot { what, how: how.unwrap_or_default() })

@@ -26,6 +26,9 @@ pub struct ImageCard {
     pub pictures: Vec<Picture>,
     /// The photos and pictures, which have the card's owners. It is set when the card is saved.
     pub media: Vec<MediaId>,
+    /// The plan drew it, and nobody asked for it in the library. So it is deleted once nothing names it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_planned: bool,
 }
 
 /// One slide in one size.
