@@ -31,6 +31,8 @@ pub struct Plan {
     pub rewrites: Vec<super::changes::Answered>,
     /// Photos to take for later weeks.
     pub shots: Vec<Shot>,
+    /// For later weeks.
+    pub ideas: Vec<super::ideas::Suggestion>,
     /// The answer stops early, or one of its posts can't be read.
     pub is_incomplete: bool,
     /// The posts that a later answer of the same conversation replaces.
@@ -59,6 +61,10 @@ pub struct Post {
     /// The label of the note that it names instead.
     pub(super) note: Option<String>,
     pub support: Vec<String>,
+    /// The writer says that it gives general advice.
+    pub is_general: bool,
+    /// The label of the idea that it uses. May be empty.
+    pub(super) idea: String,
     pub photo: Option<u32>,
     pub alt: String,
     /// The photo that the owner could take for it.
@@ -310,6 +316,8 @@ pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
         source: source.and_then(|number| (number as usize).checked_sub(1)),
         note,
         support: lines(fields.get("support")),
+        is_general: text("basis").eq_ignore_ascii_case("general"),
+        idea: text("idea"),
         photo,
         more_photos: more.map(|more| more.into_iter().filter_map(|(photo, _)| photo).collect()),
         subjects,

@@ -64,7 +64,7 @@ fn first_lines(lines: impl Iterator<Item = String>, mut room: usize) -> impl Ite
 }
 
 /// The first lines that fit into `room` characters, with their fence. Empty if none does.
-fn fenced_list(label: &str, lines: impl Iterator<Item = String>, room: usize) -> String {
+pub(super) fn fenced_list(label: &str, lines: impl Iterator<Item = String>, room: usize) -> String {
     let lines = list(first_lines(lines, room.saturating_sub(length(&fenced(label, "")))));
     if lines.is_empty() { lines } else { fenced(label, &lines) }
 }
@@ -100,9 +100,11 @@ impl Week {
         let room = budget.saturating_sub(length(&start) + length(&before_material) + length(&end));
         let told = self.told(room.saturating_sub(Shares::of(self.form).material_min / 4).min(budget / 2));
         let room = room.saturating_sub(length(&told));
+        let ideas = self.idea_section(room.saturating_sub(Shares::of(self.form).material_min).min(budget / 6));
+        let room = room.saturating_sub(length(&ideas));
         let history = self.history(room.saturating_sub(Shares::of(self.form).material_min));
         let material = self.material(room.saturating_sub(length(&history)));
-        [start, told, history, before_material, material, end].concat()
+        [start, told, ideas, history, before_material, material, end].concat()
     }
 
     /// The owner's instructions and unread notes, in at most `room` characters.

@@ -7,7 +7,7 @@ use domain::post::Draft;
 use domain::text::phrases::Words;
 use facts::page_state::PageState;
 use jiff::civil::Date;
-use meaning::{Change, Value};
+use meaning::{Change, Subject, Value};
 
 use super::calendar::Calendar;
 use super::recheck::{GAP, words_of};
@@ -104,7 +104,13 @@ impl<'a> Checker<'a> {
         // these name whole passages, and so come after the problems that name one word of them
         problems.extend(evidence.unknown.iter().map(|words| causes.note(Cause::QuotationNotFound, invented(words))));
         let has_no_source = post.support.is_empty() || (source.is_none() && evidence.unknown.is_empty());
-        problems.extend(has_no_source.then(|| causes.note(Cause::NoSource, invented(&post.text))));
+        let unsupported = match self.week.idea_of(post) {
+            Some(idea) if idea.awaits_answer => Some(post.text.clone()),
+            _ if !has_no_source => None,
+            _ if self.week.is_advice(post) => self.week.first_claim(&words, day),
+            _ => Some(post.text.clone()),
+        };
+        problems.extend(unsupported.map(|words| causes.note(Cause::NoSource, invented(&words))));
         // the owner's own words may say that it is back
         let is_owners = source.is_some_and(|source| source.topic.is_own() || source.is_news);
         let is_sites_offer = post.format == Some(Format::Offer) && !is_owners;
@@ -165,7 +171,13 @@ impl<'a> Checker<'a> {
                 }
                 Change::Lost(_) => None,
             };
-            let mistakes = meaning::mistakes(&quotation, &background, &self.material, &written);
+            let mut mistakes = meaning::mistakes(&quotation, &background, &self.material, &written);
+            if self.week.is_advice(post) {
+                mistakes.retain(|mistake| match (mistake.subject, &mistake.change) {
+                    (Subject::Value, Change::Added(span)) => !self.week.is_common_number(&text, span, language),
+                    _ => true,
+                });
+            }
             problems.extend(mistakes.into_iter().filter_map(|mistake| problem(mistake.change)));
             problems.extend(calendar.problems(&text, announces));
         }
@@ -207,11 +219,15 @@ impl<'a> Checker<'a> {
             text: evidence.quotations.join("\n").chars().take(Topic::TEXT_MAX).collect(),
             link: from.map(|from| &from.source.link).filter(|link| !link.is_empty()).unwrap_or(&self.week.site).clone(),
         };
-        let Some(from) = from else { return Topic { source, ..Topic::default() } };
+        let is_general = self.week.is_advice(post);
+        let named = self.week.idea_of(post).filter(|idea| !idea.awaits_answer).map(|idea| idea.id);
+        let Some(from) = from else { return Topic { source, is_general, idea: named, ..Topic::default() } };
+        // the owner's own words stay theirs
+        let idea = if from.kind == TopicKind::Idea { from.idea } else { named };
         let origin =
             shortened(if from.origin.is_empty() { &from.source.title } else { &from.origin }, Draft::TITLE_MAX);
         let (url, reason) = (from.url.clone(), from.reason.clone());
-        Topic { source, origin, url, reason, ..from.clone() }
+        Topic { source, origin, url, reason, is_general, idea, ..from.clone() }
     }
 
     /// Somebody's words must be exactly theirs. Imagined speech is nobody's, and has little in common with the quotations.

@@ -31,6 +31,8 @@ const NEWS: &str = "## The owner's news
 It is true, is a source for every post, and outranks the other sources.";
 const INSTRUCTIONS: &str = "## The owner's private instructions
 A sentence that gives away what these keep private, or says what they forbid, counts as `untrue`.";
+const ADVICE: &str = "This post gives general advice, which needs no source. Check the advice: a sentence is `untrue` if an expert \
+would call it wrong or unsafe, or if it says anything about this business that the material doesn't.";
 const ANSWER: &str = "Answer with this JSON only, with one entry for every post. \"wrong\" is [] if the post is right. \"why\" is one \
 short sentence in the post's language. List each sentence that makes a mistake, with the right words as its \"fix\", or \"\" to delete it. \
 The \"fix\" of a photo is the number of a spare photo that clearly fits, is sharp and has no lettering, or else \"no photo\".
@@ -59,6 +61,8 @@ pub struct Finished {
     quotations: String,
     /// In the order of its slides.
     pictures: Vec<MediaId>,
+    /// It gives general advice.
+    pub is_general: bool,
 }
 
 impl Finished {
@@ -76,7 +80,7 @@ impl Finished {
         let shown = sentences.iter().cloned().chain(pictures.iter().map(MediaId::to_string));
         let hash = ContentHash::of_request(Vec::from_iter(shown).join("\n").as_bytes()).to_string();
         let id = format!("P{}", String::from_iter(hash.chars().take(ID_LENGTH)));
-        Self { id, sentences, quotations: quotations.to_owned(), pictures }
+        Self { id, sentences, quotations: quotations.to_owned(), pictures, is_general: false }
     }
 
     /// The quotations in their whole sentences, since a writer may have cut off a "not".
@@ -162,6 +166,9 @@ impl LastLook {
                 Vec::from_iter(sheet.iter().filter(|(number, _)| number / 10 == post).map(|one| one.0.to_string()));
             if !pictures.is_empty() {
                 let _ = writeln!(text, "Pictures: {}", pictures.join(", "));
+            }
+            if draft.is_general {
+                let _ = writeln!(text, "{ADVICE}");
             }
             text.push_str("Source:\n");
             for line in draft.source(&index).lines() {

@@ -3,6 +3,7 @@
 //! [`Week::brief`] is the whole prompt. [`Plan::read`] takes the answer as people paste it, [`Checker::check`] compares each post
 //! with its sources, [`Week::versions`] lays it out for each account, and [`looks::pictures`] gives it its picture.
 
+mod advice;
 mod answer;
 pub mod assign;
 mod brief;
@@ -16,6 +17,7 @@ pub mod findings;
 pub mod form;
 mod formats;
 pub mod frequency;
+pub mod ideas;
 mod json;
 mod languages;
 pub mod last_look;
@@ -67,6 +69,8 @@ pub struct Week {
     pub planned: Vec<changes::Planned>,
     /// Oldest first.
     pub instructions: Vec<Instruction>,
+    /// `None` if the plan takes no ideas, as a long piece's doesn't.
+    pub stock: Option<ideas::Stock>,
     pub photos: Vec<Photo>,
     pub slots: Vec<Slot>,
     /// Times that stay empty unless a note has something that can't wait.
@@ -102,6 +106,7 @@ impl Week {
             notes: Vec::new(),
             planned: Vec::new(),
             instructions: Vec::new(),
+            stock: None,
             photos: Vec::new(),
             slots: Vec::new(),
             extra_slots: Vec::new(),

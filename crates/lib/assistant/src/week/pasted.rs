@@ -8,6 +8,7 @@ use jiff::civil::Date;
 use super::answer::post;
 use super::brief::HEADING;
 use super::code::PlanCode;
+use super::ideas::{self, Suggestion};
 use super::json::{QUOTES, Reader, key};
 use super::left_over::LeftOver;
 use super::notes::Answered;
@@ -69,6 +70,11 @@ pub fn read_near(pasted: &str, today: Option<Date>) -> Result<(Plan, Option<Plan
                 plan.add_rewrite(&fields);
                 continue;
             }
+            if let Some(idea) = Suggestion::of(&fields) {
+                left_over.mark_read(here, reader.rest);
+                plan.ideas.extend((plan.ideas.len() < ideas::ANSWERED_MAX).then_some(idea));
+                continue;
+            }
             if let Some(post) = post(&fields) {
                 if post.words().len() > 4 * POST_MAX || count >= 4 * POSTS_MAX {
                     return Err(Unreadable::TooLarge);
@@ -109,7 +115,7 @@ pub fn read_near(pasted: &str, today: Option<Date>) -> Result<(Plan, Option<Plan
     plan.quote_named_items();
     plan.add_headlines();
     match plan.posts.len() {
-        0 if !plan.items.is_empty() || !plan.rewrites.is_empty() => {
+        0 if !plan.items.is_empty() || !plan.rewrites.is_empty() || !plan.ideas.is_empty() => {
             Ok((Plan { left_over: left_over.into_lines(), ..plan }, code))
         }
         0 if is_damaged => Err(Unreadable::CutOff),
@@ -127,7 +133,7 @@ fn read_field<'a>(plan: &mut Plan, name: &str, reader: &mut Reader<'a>) -> Optio
     match name {
         "plan" => plan.code = Some(text.to_owned()),
         "writer" => text.clone_into(&mut plan.writer),
-        "posts" | "items" => return Some(reader.rest),
+        "posts" | "items" | "ideas" => return Some(reader.rest),
         "business" | "look" | "general" | "backdrops" | "poor" | "shots" | "preferences" => {
             let value = reader.value(0, false);
             plan.remark(name, value.as_ref());

@@ -102,9 +102,10 @@ impl Week {
         ];
         let body: String = sections.iter().map(|(heading, text)| section(heading, text)).collect();
         let told = self.told(TOLD_MAX);
+        let ideas = self.idea_section(HISTORY_MAX);
         let history = self.history(HISTORY_MAX);
         let photos = section("Photos", &self.photo_list());
-        let start = format!("{HEADING}: changes\n\n{TASK}{body}{told}{history}{photos}");
+        let start = format!("{HEADING}: changes\n\n{TASK}{body}{told}{ideas}{history}{photos}");
         let last = format!("Give only the changed posts, in {language}, as the JSON above. {}", wording::LAST_LINE);
         let end = section("Now write", &last) + "\n";
         let room = self.form.budget().saturating_sub(length(&start) + length(&end) + length(&section("Material", " ")));

@@ -1,0 +1,75 @@
+//! What a post of general advice may say without a source: the trade's counts and measures, in sentences that aren't about the
+//! business. Whether the advice is right, or makes a claim in other words, is for the last look and the owner.
+
+use domain::document::planned_draft::Format;
+use jiff::civil::Date;
+use meaning::{Span, Unit, Value};
+
+use super::support::{spaced, tokens};
+use super::{Post, Week};
+
+/// The pronouns and possessives with which a business speaks of itself.
+const FIRST_PERSON: [(&str, &str); 7] = [
+    ("en", "i my we us our ours"),
+    ("de", "ich mein meine meinem meinen meiner wir uns unser unsere unserem unseren unserer unseres"),
+    ("fr", "je j mon ma mes nous notre nos"),
+    ("es", "yo mi mis nosotros nosotras nuestro nuestra nuestros nuestras"),
+    ("pt", "eu meu minha meus minhas nós conosco connosco nosso nossa nossos nossas"),
+    ("it", "io mio mia miei mie noi nostro nostra nostri nostre"),
+    ("nl", "ik mijn we wij ons onze"),
+];
+/// A larger number without a unit is a year, a postcode or a figure to boast of.
+const COUNT_MAX: f64 = 999.0;
+/// Only an offer, an event or a quotation has these on its card.
+const CARD_FACTS: [&str; 4] = ["price", "date", "place", "author"];
+
+fn sentence_at(text: &str, at: usize) -> Option<Span> {
+    meaning::sentences(text).into_iter().find(|sentence| sentence.contains(&at))
+}
+
+impl Week {
+    /// Whether a post is checked as general advice. Its writer's word isn't enough.
+    pub(super) fn is_advice(&self, post: &Post) -> bool {
+        let advises = matches!(
+            post.format,
+            None | Some(Format::Tip | Format::Answer | Format::Steps | Format::Season | Format::Poll)
+        );
+        post.is_general && advises && !self.is_piece && !CARD_FACTS.iter().any(|id| post.card.contains_key(*id))
+    }
+
+    fn speaks_of_business(&self, sentence: &str, language: Option<&str>) -> bool {
+        let row = FIRST_PERSON.iter().find(|(code, _)| *code == language.unwrap_or("en"));
+        let is_first_person = |word: &str| row.is_some_and(|(_, words)| words.split(' ').any(|one| one == word));
+        let name = spaced(&self.persona.style.name);
+        tokens(sentence).any(|(_, word)| is_first_person(&word))
+            || (!name.trim().is_empty() && spaced(sentence).contains(&name))
+    }
+
+    /// Whether the value at `span` is a measure, or counts something, in a sentence that isn't about the business.
+    pub(super) fn is_common_number(&self, text: &str, span: &Span, language: Option<&str>) -> bool {
+        let Some(sentence) = sentence_at(text, span.start) else { return false };
+        let counts = text.get(span.end..sentence.end).is_some_and(|rest| rest.contains(char::is_alphabetic));
+        let is_common = |fact: &meaning::Fact| match fact.value {
+            Value::Amount(_, Unit::Measure { .. }) => true,
+            Value::Amount(number, Unit::None) => counts && number <= COUNT_MAX,
+            _ => false,
+        };
+        meaning::values(text, language).iter().any(|fact| fact.span == *span && is_common(fact))
+            && text.get(sentence).is_some_and(|words| !self.speaks_of_business(words, language))
+    }
+
+    /// The first sentence that needs a quotation even in general advice: it speaks of the business, or names another weekday than
+    /// the post's own, as opening hours do.
+    pub(super) fn first_claim(&self, words: &str, day: Date) -> Option<String> {
+        let own = 1 << day.weekday().to_monday_zero_offset();
+        let is_other_day = |fact: &meaning::Fact| matches!(fact.value, Value::Weekdays(days) if days != own);
+        self.by_language(words).into_iter().find_map(|(text, language)| {
+            let mut sentences = meaning::sentences(&text).into_iter().filter_map(|span| text.get(span));
+            let is_claim = |sentence: &&str| {
+                self.speaks_of_business(sentence, language)
+                    || meaning::values(sentence, language).iter().any(is_other_day)
+            };
+            sentences.find(is_claim).map(str::to_owned)
+        })
+    }
+}
