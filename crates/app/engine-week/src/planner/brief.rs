@@ -160,6 +160,16 @@ impl Planner {
                 let written = engine.time_zone().to_datetime(entry.planned_at).date();
                 week.sources.push(Source::new(topic, written, (None, None)));
             }
+            if let Some(reserved) = place.slot.part.filter(|_| slot.source.is_none()) {
+                let has_it =
+                    |source: &Source| source.topic.subject() == Some(reserved.subject) && !source.topic.is_own();
+                if !week.sources.iter().any(has_it) {
+                    let promotions = self.promotions(place.slot.day().saturating_add(7.days())).await?;
+                    week.sources.extend(promotions.all.into_iter().map(|one| one.source).find(has_it));
+                }
+                slot.source = week.sources.iter().position(has_it);
+                slot.part = slot.source.and(Some(reserved.part));
+            }
             week.slots.push(slot);
         }
         let posts: Vec<_> = self.history.iter().map(|entry| &entry.post).collect();
@@ -182,6 +192,10 @@ impl Planner {
             let day = entry.post.schedule.as_ref().unwrap_or(&entry.time).local.date();
             week.posted.extend(topics.map(|topic| (day, topic)));
         }
+        let parts = others().filter(|entry| entry.proposal.topic.part.is_some() && !is_dropped(entry));
+        let written =
+            parts.filter(|entry| !is_replaced(entry) && !entry.proposal.topic.is_own() && entry.story_of.is_none());
+        week.written_parts = written.map(|entry| entry.proposal.text.clone()).collect();
         let lately = others().filter(|entry| !is_replaced(entry) && entry.time.at >= plus(self.around, -3 * REST_S));
         // the words of news that was corrected or removed since mustn't reach the writer
         let is_withdrawn = |entry: &&Entry| {

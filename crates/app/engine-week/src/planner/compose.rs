@@ -5,6 +5,7 @@ use assistant::week::looks::Picture;
 use assistant::week::{Checked, Post, Version, Week};
 use contract::ApiError;
 use contract::week_plan::{PictureKind, Topic};
+use domain::days::Days;
 use domain::document::planned_draft::Proposal;
 use domain::document::reel::ReelScript;
 use domain::id::MediaId;
@@ -57,7 +58,8 @@ impl Planner {
         let written = Written { model: writer.to_owned(), problems, ..Written::default() };
         let mut composed = self.dress(week, (place, post, topic), place.own_photos(week), picture, written).await?;
         let day = place.slot.day();
-        let days = true_days::of_written(engine, week, post, &composed.draft, day).await?;
+        let of_part = place.slot.part.filter(|_| checked.topic.part.is_some()).map_or(Days::ALL, |part| part.days);
+        let days = true_days::of_written(engine, week, post, &composed.draft, day).await?.within(of_part);
         // tidied words are over when the owner's are, unless they were reworded for a slot outside those days
         let own = place.entry.as_ref().filter(|_| place.own_words().is_some()).map(|entry| entry.post.draft.days);
         composed.draft.days = days.within(own.filter(|own| own.contains(day)).unwrap_or_default());

@@ -35,6 +35,7 @@ mod pictures;
 mod piece;
 mod plan_photos;
 mod preview;
+mod promotions;
 mod reel;
 mod reminder;
 mod replace;

@@ -28,6 +28,7 @@ use super::draft_own_words;
 use super::findings::Findings;
 use super::news_items::{Stored, fact_of};
 use super::news_reminder::{first_draft, is_reminder, reminder, reminder_day};
+use super::promotions::misplaced_parts;
 use super::stored::{self, Entry};
 use super::true_days::Named;
 
@@ -119,6 +120,17 @@ pub(super) async fn correct(call: &Call, old: &Stored, new: &News) -> Result<Fol
             // one that is being sent mustn't keep the others from being corrected
             Err(error) if error.reject.is_some() => tracing::warn!(code = ?error.code, "a post didn't follow its item"),
             other => other?,
+        }
+    }
+    if old.news.item.days != new.item.days && posts.iter().any(|entry| entry.proposal.topic.part.is_some()) {
+        for part in misplaced_parts(call, old.persona, item, new).await? {
+            if part.is_scheduled {
+                followed.stop(call, part.post).await?;
+            }
+            if !followed.corrected.contains(&part.post) {
+                followed.corrected.push(part.post);
+            }
+            followed.did(part.follow(call).await?);
         }
     }
     // without a base, because merging two computers' dates word by word would mix them

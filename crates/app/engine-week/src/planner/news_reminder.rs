@@ -3,9 +3,10 @@
 use assistant::news::Reading;
 use contract::program::Language;
 use domain::days::Days;
-use domain::document::news::News;
+use domain::document::news::{Kind, News};
 use domain::document::planned_draft::Format;
 use domain::id::DocumentId;
+use domain::promotion::Part;
 use engine_core::engine::Engine;
 use engine_insights::best_times::format_label;
 use jiff::ToSpan as _;
@@ -56,8 +57,14 @@ pub(super) fn first_draft(engine: &Engine, item: DocumentId, news: &News, text: 
     OwnWords { reason, urgent_until: Some(Reading::new(news.clone()).post_by()), ..draft(item, news, text) }
 }
 
-/// `text` has its lead-in.
+/// `text` has its lead-in. It stands for a part, so no writer adds that one again.
 pub(super) fn reminder(engine: &Engine, item: DocumentId, news: &News, text: String, day: Date) -> OwnWords {
     let reason = engine.texts().questions.news_reminder().to_owned();
-    OwnWords { reason, format: Some(Format::Reminder), day: Some(day), ..draft(item, news, text) }
+    let Days { from, until } = news.item.days;
+    let part = match from {
+        None => Part::LastCall,
+        Some(_) if from == until && news.item.kind != Kind::Closure => Part::Remind,
+        Some(_) => Part::Announce,
+    };
+    OwnWords { reason, format: Some(Format::Reminder), day: Some(day), part: Some(part), ..draft(item, news, text) }
 }

@@ -14,6 +14,7 @@ use domain::document::planned_draft::Format;
 use domain::id::{DocumentId, MediaId, PersonaId, PostId};
 use domain::image_cards::{Fields, Slide};
 use domain::post::{Card, Draft, Image};
+use domain::promotion::Part;
 use engine_assistant::ai::writer::{Writer, Written};
 use engine_core::dispatch::Call;
 use engine_core::errors::storage;
@@ -81,6 +82,8 @@ pub struct OwnWords {
     pub written: Option<Date>,
     /// The item that it tells of.
     pub item: Option<DocumentId>,
+    /// What it does for that item's promotion.
+    pub part: Option<Part>,
     /// The model that suggested the text, if one did.
     pub model: String,
 }
@@ -145,7 +148,7 @@ pub(super) async fn give_accounts(call: &Call, persona: PersonaId) -> Result<(),
     let facts = engine_assistant::facts::stored(engine, persona).await?;
     let news = Vec::from_iter(facts.iter().filter_map(|fact| News::of(&fact.text)));
     for entry in waiting {
-        let Some(Topic { source, origin, reason, item, .. }) = entry.own_words() else { continue };
+        let Some(Topic { source, origin, reason, item, part, .. }) = entry.own_words() else { continue };
         let cards = engine_cards::cards_shown_by(engine, &entry.post.draft.images()).await?;
         let slide = cards.first().and_then(|found| found.card.text.slides.first());
         let has_its_words = |news: &News| news.text == source.text || is_reminder_of(&source.text, news);
@@ -173,6 +176,7 @@ pub(super) async fn give_accounts(call: &Call, persona: PersonaId) -> Result<(),
                 .find(|format| entry.post.draft.labels.contains(format_name(engine, *format))),
             days: entry.post.draft.days,
             item,
+            part,
             model: entry.proposal.model.clone(),
             ..OwnWords::default()
         };
@@ -246,6 +250,7 @@ impl OwnWords {
             reason,
             is_passage,
             item: self.item,
+            part: self.part,
             ..Topic::default()
         }
     }

@@ -12,6 +12,7 @@ use domain::id::AccountId;
 use domain::job::plus;
 use domain::mutation::When;
 use domain::post::Image;
+use domain::promotion::{Part, Subject};
 use domain::queue::Queue;
 use domain::schedule::{Fold, Schedule};
 use engine_assistant::ai::bad_request;
@@ -21,6 +22,7 @@ use jiff::civil::{Date, Time, Weekday, time};
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan as _};
 
+use super::promotions::{nearest_in_week, usual_time};
 use super::stored::Entry;
 use super::{DAY_S, Planner, WEEK_S};
 
@@ -45,6 +47,16 @@ pub(super) struct Slot {
     pub at: Timestamp,
     /// Those that its queue is for; empty for all.
     pub accounts: Vec<AccountId>,
+    pub part: Option<Reserved>,
+}
+
+/// The part of a promotion that a slot is kept for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Reserved {
+    pub subject: Subject,
+    pub part: Part,
+    /// Those on which its post is true.
+    pub days: Days,
 }
 
 /// A slot for a writer's post, and the draft that it would replace.
@@ -56,7 +68,12 @@ pub(super) struct Place {
 
 impl From<Entry> for Place {
     fn from(entry: Entry) -> Self {
-        Self { slot: Slot { when: entry.when(), at: entry.time.at, accounts: entry.accounts() }, entry: Some(entry) }
+        let topic = &entry.proposal.topic;
+        let part = topic.subject().zip(topic.part).map(|(subject, part)| Reserved { subject, part, days: Days::ALL });
+        Self {
+            slot: Slot { when: entry.when(), at: entry.time.at, accounts: entry.accounts(), part },
+            entry: Some(entry),
+        }
     }
 }
 
@@ -76,7 +93,7 @@ impl Slot {
     fn on(day: Date, time: Time, zone: &str) -> Option<Self> {
         let (Schedule { local, zone, fold, at }, _) =
             Schedule::resolve(day.to_datetime(time), zone, Fold::First).ok()?;
-        Some(Self { when: When { local, zone, fold }, at, accounts: Vec::new() })
+        Some(Self { when: When { local, zone, fold }, at, accounts: Vec::new(), part: None })
     }
 
     pub(super) fn day(&self) -> Date {
@@ -123,12 +140,23 @@ impl Planner {
     async fn unlimited_slots(&self, week: &Range<Timestamp>) -> Result<Vec<Slot>, ApiError> {
         let accounts = self.account_ids();
         let queues = self.queues().await?;
+        // a promotion's part outside the queues has used up the nearest slot of its week, which may be a later one
+        let is_moved_part = |entry: &&Entry| {
+            let topic = &entry.proposal.topic;
+            let counts = topic.part.is_some() && !topic.is_own() && !entry.post.deleted && !entry.is_story();
+            counts
+                && entry.time.at > self.call.engine.now()
+                && !queues.is_empty()
+                && !usual_time(&queues, entry.time.local)
+        };
+        let moved_parts = Vec::from_iter(self.history.iter().filter(is_moved_part));
+        let end = if moved_parts.is_empty() { week.end } else { plus(week.end, WEEK_S) };
         let mut slots: Vec<Slot> = if queues.is_empty() { self.daily_slots(week).await } else { Vec::new() };
-        for free in free_until(&self.call.engine, &queues, week.end).await? {
+        for free in free_until(&self.call.engine, &queues, end).await? {
             match slots.last_mut().filter(|last| last.at == free.at) {
                 Some(last) if last.accounts.is_empty() || free.accounts.is_empty() => last.accounts.clear(),
                 Some(last) => last.accounts.extend(free.accounts),
-                None => slots.push(Slot { when: free.when, at: free.at, accounts: free.accounts }),
+                None => slots.push(Slot { when: free.when, at: free.at, accounts: free.accounts, part: None }),
             }
         }
         let shares_accounts = |theirs: &[AccountId]| theirs.is_empty() || theirs.iter().any(|id| accounts.contains(id));
@@ -136,8 +164,13 @@ impl Planner {
         let (in_slots, moved): (Vec<_>, Vec<_>) =
             drafts.partition(|entry| slots.iter().any(|slot| slot.at == entry.time.at));
         slots.retain(|slot| in_slots.iter().all(|entry| entry.time.at != slot.at));
+        for day in moved_parts.iter().map(|entry| entry.time.local.date()) {
+            if let Some(at) = nearest_in_week(day, slots.iter().map(Slot::day).enumerate()) {
+                slots.remove(at);
+            }
+        }
         // a draft that was moved within its day still stands for one of that day's slots
-        for entry in moved.into_iter().filter(|entry| entry.time.at > self.call.engine.now()) {
+        for entry in moved.into_iter().filter(|entry| entry.time.at > self.call.engine.now() && !is_moved_part(entry)) {
             if let Some(at) = slots.iter().position(|slot| slot.day() == entry.time.local.date()) {
                 slots.remove(at);
             }
@@ -225,6 +258,7 @@ impl Planner {
         places.extend(slots.into_iter().map(|slot| Place { slot, entry: None }));
         places.sort_by_key(|place| place.slot.at);
         places.dedup_by_key(|place| place.slot.at);
+        self.reserve_for_parts(&mut places, week).await?;
         Ok(places)
     }
 

@@ -14,12 +14,14 @@ use domain::document::campaign::Campaign;
 use domain::document::fact::{Fact, FactKind};
 use domain::document::website::Website;
 use domain::document::{Type, Typed};
+use domain::id::DocumentId;
 use domain::job::plus;
 use domain::post::{Card, Draft};
 use engine_assistant::ai::topics;
 use engine_assistant::facts::news::{CurrentNews, business_name};
 use engine_core::blocking::blocking;
 use engine_core::dispatch::Call;
+use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use engine_insights::recommendations::results::good_posts;
 use engine_metrics::query::post_results;
@@ -62,6 +64,12 @@ pub(crate) async fn language(call: &Call, audiences: &[Audience]) -> Result<Stri
     let spoken = of_audience.filter(|code| found.is_empty() || found.iter().any(|one| one == code));
     let most_used = found.iter().rev().max_by_key(|code| found.iter().filter(|one| one == code).count());
     Ok(spoken.or(most_used.map(String::as_str)).unwrap_or("en").to_owned())
+}
+
+pub(super) fn campaign_topic(engine: &Engine, id: DocumentId, campaign: Campaign) -> Topic {
+    let reason = engine.texts().week_plan.reason_campaign(&campaign.name);
+    let source = Source { title: campaign.name, text: campaign.brief, link: String::new() };
+    Topic { campaign: Some(id), ..to_write(TopicKind::Campaign, source, reason) }
 }
 
 /// A topic whose words are no post yet. Its texts are cut to what is stored.
@@ -246,10 +254,9 @@ impl Planner {
         let t = engine.texts().week_plan;
         for Typed { id, text: campaign, .. } in self.call.documents::<Campaign>().await? {
             if campaign.is_for(self.call.persona()) {
-                let reason = t.reason_campaign(&campaign.name);
-                let source = Source { title: campaign.name, text: campaign.brief, link: String::new() };
-                let topic = Topic { campaign: Some(id), ..to_write(TopicKind::Campaign, source, reason) };
-                found.push(Candidate { first: Some(campaign.from), last: Some(campaign.to), ..Candidate::new(topic) });
+                let first = Some(campaign.from);
+                let last = Some(campaign.to);
+                found.push(Candidate { first, last, ..Candidate::new(campaign_topic(engine, id, campaign)) });
             }
         }
         if let Some(persona) = self.call.persona() {

@@ -10,9 +10,11 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use domain::assist::Source as Text;
-use domain::document::news::{Item, Kind, News};
+use domain::days::Days;
+use domain::document::news::{Item, Kind, News, ReadBy};
 use domain::document::planned_draft::Topic;
 use domain::id::DocumentId;
+use domain::promotion::Promotion;
 use facts::Index;
 use facts::values::follows;
 use jiff::ToSpan as _;
@@ -120,6 +122,30 @@ impl Reading {
         first.yesterday().ok().filter(|eve| eve > written)
     }
 
+    /// Its last day, unless it got that only for lack of one.
+    fn named_end(&self) -> Option<Date> {
+        let is_named = |until: Date| {
+            self.mentions.iter().any(|one| spoken::period(one).is_some_and(|own| own.until == Some(until)))
+        };
+        self.item().days.until.filter(|until| is_named(*until) || !is_usual_end(self.item(), *until))
+    }
+
+    /// `None` for plain news, a review, and whatever has no day.
+    pub fn promotion(&self) -> Option<Promotion> {
+        let Item { kind, days, written, read_by, closed, .. } = self.item();
+        let is_chosen = *read_by == ReadBy::Person && days.until < Some(Item::latest_end(*written));
+        let until = if is_chosen { days.until } else { self.named_end() };
+        let days = Days { from: days.from.or(closed.first().copied()), until };
+        // the rules can't tell an offer from other news
+        let is_coming = *read_by == ReadBy::Rules && until.is_some() && days.from > Some(*written);
+        let kind = match kind {
+            Kind::News if is_coming => Kind::Event,
+            Kind::News | Kind::Review => return None,
+            Kind::Offer | Kind::Event | Kind::Closure => *kind,
+        };
+        (!days.is_all()).then_some(Promotion::new(kind, days))
+    }
+
     /// For a writer, who is also told which days it means.
     pub fn source(&self, fact: DocumentId, title: String) -> Source {
         let text = format!("{}{}", self.news.text, self.spelled_days());
@@ -148,11 +174,7 @@ impl Reading {
         for (first, last) in runs.into_iter().take(RUNS_MAX) {
             let _ = write!(text, "\n(Closed: {})", run(first, last));
         }
-        let is_named = |until: Date| {
-            self.mentions.iter().any(|one| spoken::period(one).is_some_and(|own| own.until == Some(until)))
-        };
-        let when = match (days.from, days.until.filter(|until| is_named(*until) || !is_usual_end(self.item(), *until)))
-        {
+        let when = match (days.from, self.named_end()) {
             _ if *kind == Kind::Closure && weekly.is_empty() && !closed.is_empty() => return text,
             (Some(from), Some(until)) => run(from, until),
             (Some(from), None) => format!("from {}", spelled(from)),

@@ -4,6 +4,7 @@ use domain::days::Days;
 use domain::document::photo_to_take::Shot;
 use domain::document::planned_draft::Format;
 use domain::image_cards::Fields;
+use domain::promotion::Part;
 use jiff::civil::{Date, DateTime, Time};
 use serde_json::{Map, Value};
 
@@ -51,6 +52,8 @@ pub struct Post {
     /// Its `true_from` and `true_until`. See [`Post::true_days`].
     pub(super) days: Days,
     pub format: Option<Format>,
+    /// What it does for a promotion.
+    pub part: Option<Part>,
     pub title: String,
     pub text: String,
     /// For networks that `text` is too long for. May be empty.
@@ -309,6 +312,7 @@ pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
         time: None,
         days: Days { from: text("true_from").parse().ok(), until: text("true_until").parse().ok() },
         format: formats::named(&text("format")),
+        part: super::parts::named(&text("part")),
         title: text("title"),
         text: body,
         short,

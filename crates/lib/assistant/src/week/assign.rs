@@ -101,7 +101,7 @@ impl Free<'_> {
 }
 
 /// A draft may add a link and hashtags to the post's text, and break its lines differently.
-fn is_made_from(draft: &str, post: &Post) -> bool {
+pub fn is_made_from(draft: &str, post: &Post) -> bool {
     let letters = |text: &str| text.split_whitespace().collect::<String>();
     let draft = letters(draft);
     [&post.text, &post.short].into_iter().any(|text| !text.is_empty() && draft.contains(&letters(text)))

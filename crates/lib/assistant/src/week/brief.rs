@@ -162,7 +162,8 @@ impl Week {
             let about = one.source.map(|at| format!(", about S{}", at + 1)).unwrap_or_default();
             let photos =
                 if one.has_photos { "; it has its photos, so give no photo, card, slides or poll" } else { "" };
-            format!("{} ({}{about}{photos})", slot(one.local), one.local.strftime("%A"))
+            let part = one.part.map(|part| self.part_of_slot(part)).unwrap_or_default();
+            format!("{} ({}{about}{part}{photos})", slot(one.local), one.local.strftime("%A"))
         }))
     }
 
@@ -181,6 +182,7 @@ impl Week {
             (!self.posted.is_empty()).then_some(wording::REPEAT_RULE),
             (!self.is_piece && self.set_topics().any(|topic| topic.is_own() && topic.item.is_none()))
                 .then_some(wording::OWN_RULE),
+            self.parts_rule(),
             self.is_piece.then_some(wording::PIECE_RULE),
         ];
         rules.into_iter().flatten().collect::<Vec<_>>().join("\n")

@@ -75,7 +75,7 @@ fn unused(post: &Post, name: &str, value: &Value) -> Vec<String> {
         ("format", _) => post.format.is_some() || post.is_reel() || post.is_story,
         ("reel" | "story", Value::Bool(_) | Value::String(_)) => true,
         ("shot", Value::Object(_)) => true,
-        ("true_from" | "true_until", _) => true,
+        ("true_from" | "true_until" | "part", _) => true,
         ("basis" | "idea", Value::String(_)) => true,
         ("source", _) => post.source.is_some() || post.note.is_some(),
         ("photo", _) => post.photo.is_some() && value.as_array().is_none_or(|photos| photos.len() == 1),

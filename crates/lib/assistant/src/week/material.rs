@@ -108,11 +108,11 @@ fn label(at: usize, source: &Source, is_slots: bool) -> String {
     }
     let topic = &source.topic;
     let kind = match topic.kind {
-        _ if source.is_holiday => "a coming date: give it one post, if it suits the business",
+        _ if source.is_holiday => "a coming date: lead up to it, if it suits the business",
         _ if source.is_news => "the owner's news: it outranks all other material, so no post may contradict it",
         _ if topic.is_own() => "the owner's own words",
         TopicKind::Idea => "the owner's idea for a post, so prefer it",
-        TopicKind::Campaign => "a running campaign's internal brief: give it a post, but don't quote it",
+        TopicKind::Campaign => "a campaign's internal brief: give it a post, but don't quote it",
         TopicKind::Article => "a new article",
         TopicKind::Trend => "somebody else's news, which interests the audience",
         TopicKind::TopPost => "an earlier post that did well: use new words",

@@ -27,6 +27,7 @@ pub mod looks;
 mod marks;
 mod material;
 pub mod notes;
+mod parts;
 pub mod pasted;
 pub mod recheck;
 mod repeats;
@@ -41,6 +42,7 @@ use domain::document::plan_memory::Lesson;
 use domain::document::planned_draft::{Format, Topic};
 use domain::id::MediaId;
 use domain::language::LanguageCode;
+use domain::promotion::Part;
 use jiff::civil::{Date, DateTime};
 
 pub use self::answer::{Plan, Post, Unreadable};
@@ -79,6 +81,8 @@ pub struct Week {
     pub used: Vec<Topic>,
     /// The topics that have a post, each with its day.
     pub posted: Vec<(Date, Topic)>,
+    /// What writers wrote for the parts of promotions, which the next part must not resemble.
+    pub written_parts: Vec<String>,
     /// All posts are to be about the last source, which is one long piece.
     pub is_piece: bool,
     /// The latest published posts.
@@ -112,6 +116,7 @@ impl Week {
             extra_slots: Vec::new(),
             used: Vec::new(),
             posted: Vec::new(),
+            written_parts: Vec::new(),
             is_piece: false,
             published: Vec::new(),
             lessons: Vec::new(),
@@ -167,7 +172,10 @@ impl Source {
     pub fn holiday(name: &str, day: Date, today: Date) -> Self {
         let text = format!("{name}: {} ({day})", day.strftime("%A, %-d %B %Y"));
         let source = domain::assist::Source { title: name.to_owned(), text, link: String::new() };
-        Self { is_holiday: true, ..Self::new(Topic { source, ..Topic::default() }, today, (None, Some(day))) }
+        Self {
+            is_holiday: true,
+            ..Self::new(Topic { source, holiday: Some(day), ..Topic::default() }, today, (None, Some(day)))
+        }
     }
 }
 
@@ -200,10 +208,12 @@ pub struct Slot {
     pub source: Option<usize>,
     /// Its post keeps the photos that it has.
     pub has_photos: bool,
+    /// What its post does for that source's promotion.
+    pub part: Option<Part>,
 }
 
 impl Slot {
     pub const fn new(local: DateTime, source: Option<usize>) -> Self {
-        Self { local, source, has_photos: false }
+        Self { local, source, has_photos: false, part: None }
     }
 }

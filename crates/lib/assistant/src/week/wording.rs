@@ -79,7 +79,7 @@ pub(super) const STATE_RULE: &str = "\
 
 pub(super) const REPEAT_RULE: &str = "\
 - The newest and least used material comes first: prefer it. A line marked [used …] has a post on that day. No topic returns within \
-21 days, not even in other words or another format, except as one reminder of an event. Software checks this. Once the unused material \
+21 days, not even in other words or another format, except as a `part` or an event's reminder. Software checks this. Once the unused material \
 runs out, an older topic may return from a new angle, unless it was news.";
 
 pub(super) const OWN_RULE: &str = "\

@@ -190,6 +190,16 @@ impl Topic {
         self.idea.filter(|_| self.kind == TopicKind::Idea)
     }
 
+    /// Whatever else it quotes, it then tells of `subject` alone.
+    pub const fn make_part(&mut self, subject: Subject, part: Part) {
+        (self.item, self.campaign, self.holiday) = match subject {
+            Subject::Item(id) => (Some(id), None, None),
+            Subject::Campaign(id) => (None, Some(id), None),
+            Subject::Holiday(day) => (None, None, Some(day)),
+        };
+        self.part = Some(part);
+    }
+
     fn check(&self) -> Result<(), FieldError> {
         self.shot.iter().try_for_each(|shot| shot.check("proposals"))?;
         let Source { title, text, link } = &self.source;

@@ -17,6 +17,7 @@ use jiff::civil::{Date, DateTime};
 
 use super::Round;
 use super::parse::Answer;
+use super::parts::place_parts;
 use crate::planner::news_items::{source_of, today};
 use crate::planner::slots::{self, Place};
 use crate::planner::stored::Entry;
@@ -49,6 +50,8 @@ pub(in crate::planner) async fn assign(
     let is_about_changes = answer.plan.is_about_changes();
     // such an answer may only add posts, and only about the owner's items
     places.retain(|place| !is_about_changes || place.entry.is_none());
+    let mut others = answer.plan.posts.clone();
+    let parts = place_parts(planner, answer, &mut others, &mut places).await?;
     let usual = places.clone();
     let openings: Vec<Opening<'_>> = usual.iter().map(|place| opening(planner, place)).collect();
     let mut written: Vec<&str> = planner.history.iter().filter_map(written_text).collect();
@@ -57,15 +60,16 @@ pub(in crate::planner) async fn assign(
     written.extend(wished.flat_map(|entry| &entry.planned.proposals).map(|earlier| earlier.text.as_str()));
 
     let (rewrites, mut offered): (Vec<Post>, Vec<Post>) =
-        answer.plan.posts.iter().cloned().partition(|post| rewrites_own_words(post, &openings));
+        others.into_iter().partition(|post| rewrites_own_words(post, &openings));
     if let Some(count) = number_asked_for(planner, answer) {
         let is_news = |post: &Post| items.iter().any(|item| post.quotes(&item.topic.source.text));
+        let count = count.saturating_sub(parts.posts.iter().filter(|(_, post)| !post.is_story).count());
         keep_first(&mut offered, count, is_news, &openings, &written);
     }
     offered.retain(|post| !is_about_changes || items.iter().any(|item| post.quotes(&item.topic.source.text)));
     let mut outcomes = pasted(&offered, &openings, &written);
     if answer.asked.as_ref().is_none_or(|asked| asked.round == Round::Whole) {
-        add_extra_places(planner, &offered, &items, &mut outcomes, &mut places).await?;
+        add_extra_places(planner, &offered, &items, &parts.posts, &mut outcomes, &mut places).await?;
     } else {
         // a post that is yet to arrive may name the slot that another would move to, and a correction is for one slot
         let is_placed = |(_, outcome): &(Post, Outcome)| matches!(outcome, Outcome::Placed(_));
@@ -74,8 +78,8 @@ pub(in crate::planner) async fn assign(
     report(&planner.call.engine, &offered, &outcomes, &places, result);
     result.notes.extend(rewrites.iter().map(|post| notes::rewrite(&planner.call.engine, post)));
 
-    let mut posts = Vec::new();
-    let mut replaced = Vec::new();
+    let mut replaced = Vec::from_iter(parts.posts.iter().map(|(place, _)| place.clone()));
+    let mut posts = parts.posts;
     let mut missing = Vec::new();
     for (at, place) in places.iter().enumerate() {
         let taker = outcomes.iter().position(|outcome| [Outcome::Placed(at), Outcome::Moved(at)].contains(outcome));
@@ -94,7 +98,7 @@ pub(in crate::planner) async fn assign(
     replaced.sort_by_key(|place| place.slot.at);
     let mut week = planner.week(&replaced, candidates).await?.week;
     // a post that comes too late for its item has still quoted it
-    for item in items {
+    for item in items.into_iter().chain(parts.sources) {
         if week.sources.iter().all(|known| known.topic != item.topic) {
             week.sources.push(item);
         }
@@ -134,6 +138,7 @@ async fn add_extra_places(
     planner: &Planner,
     posts: &[Post],
     items: &[Source],
+    parts: &[(Place, Post)],
     outcomes: &mut [Outcome],
     places: &mut Vec<Place>,
 ) -> Result<(), ApiError> {
@@ -153,7 +158,8 @@ async fn add_extra_places(
         if days.is_all() || !is_displaced(*outcome) {
             continue;
         }
-        let taken = Vec::from_iter(places.iter().map(|place| place.slot.at));
+        let taken =
+            Vec::from_iter(places.iter().chain(parts.iter().map(|(place, _)| place)).map(|place| place.slot.at));
         let wanted = post.day.filter(|day| days.contains(*day));
         let is_in_time = |place: &Place| days.contains(place.slot.day());
         let (slot, next) = match wanted.zip(post.time).and_then(|(day, time)| from_now.vacant_slot(day, time, &taken)) {

@@ -12,7 +12,7 @@ use contract::week_plan::Topic;
 use engine_core::blocking::blocking;
 use jiff::civil::DateTime;
 
-use crate::planner::slots::Place;
+use crate::planner::slots::{Place, Reserved};
 
 /// A post with its slot and what the checks found.
 pub(in crate::planner) struct Placed {
@@ -59,7 +59,10 @@ impl CheckedPlan {
             }
             bind_to_own_words(&self.week, &place, own, &mut post);
         }
-        let earlier: Vec<&str> = self.placed.iter().map(|one| one.post.text.as_str()).collect();
+        let mut earlier: Vec<&str> = self.placed.iter().map(|one| one.post.text.as_str()).collect();
+        if post.part.is_some() {
+            earlier.extend(self.week.written_parts.iter().map(String::as_str));
+        }
         let mut checked = checker.check(&post, place.slot.day(), &earlier);
         // the owner's news is true even if the writer forgot to quote it
         let quoting = with_news_quoted(&self.week, &post).filter(|_| !checked.problems.is_empty());
@@ -67,9 +70,14 @@ impl CheckedPlan {
         if let Some(better) = rechecked.filter(|again| again.problems.len() < checked.problems.len()) {
             checked = better;
         }
-        match own {
-            Some(own) => checked.topic = Topic { source: checked.topic.source, ..own },
-            None => self.check_repeat(&place, &post, &mut checked),
+        checked.topic.item = checked.topic.item.or_else(|| self.week.item_quoted_by(&post));
+        let is_part = |reserved: &Reserved| post.part.is_some() || checked.topic.subject() == Some(reserved.subject);
+        let reserved = place.slot.part.filter(is_part);
+        match (own, reserved) {
+            (Some(own), _) => checked.topic = Topic { source: checked.topic.source, ..own },
+            // the parts of a promotion share their topic
+            (None, Some(reserved)) => checked.topic.make_part(reserved.subject, reserved.part),
+            (None, None) => self.check_repeat(&place, &post, &mut checked),
         }
         checked.topic.item = checked.topic.item.or_else(|| self.week.item_quoted_by(&post));
         check_limits(&self.week, &place, &post, &mut checked);

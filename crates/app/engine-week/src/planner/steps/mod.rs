@@ -13,6 +13,7 @@ mod assign;
 mod check;
 mod design;
 mod parse;
+mod parts;
 mod store;
 
 pub(super) use self::asked::{Asked, Round, Trust};
