@@ -5,6 +5,7 @@ use std::collections::{HashMap, HashSet};
 
 use domain::assist::Problem;
 use domain::document::planned_draft::{Format, Topic, TopicKind};
+use domain::document::suggested_idea::IdeaKind;
 use jiff::civil::Date;
 
 use super::support::{spaced, tokens};
@@ -16,6 +17,10 @@ use crate::words::cut;
 pub(super) const USED: &str = "[used ";
 /// A topic may return after this many days.
 const REST_DAYS: i32 = 21;
+/// An offer or the way to book may return after this many, from a new angle.
+const OFFER_REST_DAYS: i32 = 10;
+/// After this many, followers have forgotten a post: its lines count as unused, and its advice may return.
+const FORGOTTEN_DAYS: i32 = 60;
 /// Words in a row that are compared.
 const RUN: usize = 4;
 /// So many shared runs are a quotation, however long the line is.
@@ -35,13 +40,21 @@ fn runs(text: &str) -> HashSet<String> {
     found
 }
 
+fn days_apart(one: Date, other: Date) -> i32 {
+    one.until(other).map_or(i32::MAX, |span| span.get_days().abs())
+}
+
 /// The last day on which each run of words was posted.
 pub(super) struct Used(HashMap<String, Date>);
 
 impl Used {
-    pub(super) fn new(posted: &[(Date, Topic)]) -> Self {
+    /// General advice uses up none of the lines that tie it to the business.
+    pub(super) fn new(posted: &[(Date, Topic)], today: Date) -> Self {
         let mut days = HashMap::new();
-        for (day, topic) in posted {
+        let counts = |(day, topic): &&(Date, Topic)| {
+            !topic.is_general && (*day > today || days_apart(*day, today) < FORGOTTEN_DAYS)
+        };
+        for (day, topic) in posted.iter().filter(counts) {
             for run in runs(&topic.source.text) {
                 let last = days.entry(run).or_insert(*day);
                 *last = (*last).max(*day);
@@ -88,12 +101,33 @@ impl Week {
             return None;
         }
         let has_own_subject = self.has_own_subject(post, topic);
+        let sells = post.format == Some(Format::Offer)
+            || self.idea_of(post).is_some_and(|idea| idea.suggestion.kind == IdeaKind::Again);
         let is_same = |(then, other): &&(Date, Topic)| {
-            let is_near = then.until(day).is_ok_and(|span| span.get_days().abs() < REST_DAYS);
+            let apart = days_apart(*then, day);
+            // advice is known by its title, since its quotations only tie it to the business
+            if (topic.is_general || other.is_general) && !other.is_own() {
+                return apart < FORGOTTEN_DAYS && self.has_same_title(topic, other);
+            }
+            let is_near =
+                apart < OFFER_REST_DAYS || (apart < REST_DAYS && !(sells && self.has_new_angle(topic, other)));
             is_near && (other.is_own() || !has_own_subject) && self.is_same_topic(topic, other)
         };
         let (_, other) = self.posted.iter().find(is_same)?;
         Some(Problem::TooSimilar { to: cut(&other.source.title, 50) })
+    }
+
+    /// Whether they share three quarters of their titles' keywords.
+    fn has_same_title(&self, topic: &Topic, earlier: &Topic) -> bool {
+        let [ours, theirs] = [topic, earlier].map(|one| self.keywords(&one.source.title));
+        !ours.is_empty() && 4 * ours.intersection(&theirs).count() >= 3 * ours.union(&theirs).count()
+    }
+
+    /// Whether its title names something that neither its quotations nor the earlier title do. News has no second angle.
+    fn has_new_angle(&self, topic: &Topic, earlier: &Topic) -> bool {
+        let known = &self.keywords(&topic.source.text) | &self.keywords(&earlier.source.title);
+        let was_news = earlier.is_own() || earlier.item.is_some();
+        !was_news && !self.has_same_title(topic, earlier) && !self.keywords(&topic.source.title).is_subset(&known)
     }
 
     /// An overview isn't repeated by a post about one of its items, and one sentence may name two topics. But the owner's own

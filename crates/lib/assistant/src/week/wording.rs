@@ -79,8 +79,8 @@ pub(super) const STATE_RULE: &str = "\
 
 pub(super) const REPEAT_RULE: &str = "\
 - The newest and least used material comes first: prefer it. A line marked [used …] has a post on that day. No topic returns within \
-21 days, not even in other words or another format, except as a `part` or an event's reminder. Software checks this. Once the unused material \
-runs out, an older topic may return from a new angle, unless it was news.";
+21 days, not even in other words or another format, except as a `part` or an event's reminder. Software checks this. After that it may \
+return from a new angle, which its `title` names, unless it was news. An `offer` may after 10 days.";
 
 pub(super) const OWN_RULE: &str = "\
 - Where a slot is about the owner's own words, keep their wording and their details. Only correct, cut and order them, so that the \
