@@ -5,6 +5,7 @@
 
 mod chat_marks;
 pub mod dates;
+mod ideas;
 mod last_week;
 mod photo_groups;
 pub mod photos;

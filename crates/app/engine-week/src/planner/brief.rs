@@ -207,6 +207,7 @@ impl Planner {
         week.used = used.map(|entry| entry.proposal.topic.clone()).collect();
         let posts = voice::posts_of(engine, persona).await?;
         week.published = posts.into_iter().filter(|post| post.published).map(|post| post.text).collect();
+        week.stock = self.stock(places).await?;
         week.formats = self.decisions().await?;
         feedback::show(&mut week, self.feedback().await?);
         looks::ask_for(&mut week, self.reels_wanted(places).await?);
@@ -234,7 +235,9 @@ impl Planner {
             sources.extend(in_time.map(source_of));
         }
         // an idea that has a draft is no candidate any more
-        for entry in self.history.iter().filter(|entry| entry.is_untouched() && entry.proposal.topic.idea.is_some()) {
+        for entry in
+            self.history.iter().filter(|entry| entry.is_untouched() && entry.proposal.topic.owners_idea().is_some())
+        {
             let first = entry.planned.proposals.first().unwrap_or(&entry.proposal);
             sources.push(Source::new(first.topic.clone(), today, (None, None)));
         }

@@ -114,7 +114,9 @@ async fn at(call: &Call, persona: PersonaId, entries: &[Entry]) -> Result<LastLo
     let files = engine.file_texts(&entries.iter().flat_map(|entry| entry.post.draft.images()).collect()).await?;
     let finished = |entry: &Entry| {
         let statements = shown::statements(&entry.post.draft, &files);
-        Finished::new(&statements, &entry.proposal.topic.source.text, entry.pictures())
+        let mut finished = Finished::new(&statements, &entry.proposal.topic.source.text, entry.pictures());
+        finished.is_general = entry.proposal.topic.is_general;
+        finished
     };
     let drafts = entries.iter().map(finished).collect();
 

@@ -45,6 +45,7 @@ mod settings;
 mod slots;
 pub(crate) mod sources;
 mod steps;
+mod stock;
 mod stored;
 mod true_days;
 mod warnings;

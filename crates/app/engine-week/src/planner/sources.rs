@@ -236,8 +236,13 @@ impl Planner {
         let proposed: Vec<_> = lately.flat_map(|entry| &entry.planned.proposals).map(|one| one.topic.idea).collect();
         let views = self.call.run(GetIdeas {}).await?.columns.into_iter().rev().flat_map(|column| column.ideas);
         let unused = views.filter(|view| view.status.is_none() && !proposed.contains(&Some(view.idea.id)));
-        let ideas = unused.map(|view| {
-            let (id, text) = (view.idea.id, view.idea.text);
+        // of a suggested idea, only the note is the owner's
+        let owners = unused.filter(|view| view.suggested.is_none() || !view.idea.text.note.trim().is_empty());
+        let ideas = owners.map(|view| {
+            let (id, mut text) = (view.idea.id, view.idea.text);
+            if view.suggested.is_some() {
+                text.title = shortened(&text.note, 70);
+            }
             let dated = dated.iter().find(|dated| dated.idea == id);
             let reason = if dated.is_some() { t.reason_dated_idea() } else { t.reason_idea() };
             let topic =

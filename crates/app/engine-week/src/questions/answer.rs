@@ -154,7 +154,9 @@ impl Interview {
         }
         let closing =
             self.record(call, &question, |one| (one.closed_at, one.answer, one.post) = (Some(now), Some(id), post));
-        answer.undo = closing.await?.into_iter().chain(added).chain(drafts.undo).collect();
+        let closed = closing.await?;
+        let dropped = crate::ideas::close_question(engine, &question.id).await?;
+        answer.undo = dropped.into_iter().chain(closed).chain(added).chain(drafts.undo).collect();
         answer.post = post;
         Ok(answer)
     }

@@ -12,6 +12,7 @@ mod sources;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use contract::ideas::IdeaKind;
 use contract::questions::{Question, QuestionKind};
 use contract::{ApiError, Code};
 use domain::document::asked_question::AskedQuestion;
@@ -54,6 +55,10 @@ struct Interview {
     introduction: Vec<Question>,
     dates: Vec<Question>,
     inbox: Vec<Question>,
+    /// A writer's ideas that only the owner can answer.
+    suggested: Vec<Question>,
+    /// Those that the owner took from the inbox. They are answered beside the plan.
+    of_customers: Vec<Question>,
     products: Vec<Question>,
     general: Vec<Question>,
 }
@@ -104,13 +109,38 @@ impl Interview {
         });
         let (inbox, products) = finding.await?;
         let dates = sources::about_dates(call, persona, bank, language, zone.to_datetime(now).date()).await?;
+        let ideas = crate::ideas::open(call, persona, &[]).await?;
+        let [suggested, of_customers] = [IdeaKind::Ask, IdeaKind::Customer].map(|kind| sources::of_ideas(&ideas, kind));
         let (introduction, general) = (bank.questions(QuestionKind::Story, "introduction/"), bank.general());
-        Ok(Self { persona, business, bank, zone, week, age, asked, introduction, dates, inbox, products, general })
+        Ok(Self {
+            persona,
+            business,
+            bank,
+            zone,
+            week,
+            age,
+            asked,
+            introduction,
+            dates,
+            inbox,
+            suggested,
+            of_customers,
+            products,
+            general,
+        })
     }
 
     /// Every question that can be answered, also those of other weeks. One may come twice, in two wordings.
     fn known(&self) -> impl Iterator<Item = &Question> {
-        let current = [&self.introduction, &self.dates, &self.inbox, &self.products, &self.general];
+        let current = [
+            &self.introduction,
+            &self.dates,
+            &self.inbox,
+            &self.suggested,
+            &self.of_customers,
+            &self.products,
+            &self.general,
+        ];
         current.into_iter().flatten().chain(self.asked.values().map(|one| &one.question))
     }
 
@@ -159,9 +189,10 @@ impl Interview {
         (self.is_new(question) && closed.all(|at| self.weeks_since(at) >= PRODUCT_REST)).then_some(question)
     }
 
-    /// The week's open questions: a date, the inbox and a product where there are any, and then general ones.
+    /// The week's open questions: a date, the inbox, an idea and a product where there are any, and then general ones.
     fn open(&self, more: usize) -> Vec<Question> {
-        let [day, inbox] = [&self.dates, &self.inbox].map(|all| all.iter().find(|one| self.is_new(one)));
+        let [day, inbox, idea] =
+            [&self.dates, &self.inbox, &self.suggested].map(|all| all.iter().find(|one| self.is_new(one)));
         let product = self.product().filter(|product| inbox.is_none_or(|other| other.subject != product.subject));
         // each week has its own three, and takes any further ones from the weeks that are furthest away
         let (start, count) = (self.age * PER_WEEK, self.general.len());
@@ -170,7 +201,7 @@ impl Interview {
         let new = general.iter().copied().filter(|one| self.is_new(one));
         let is_skipped = |one: &Question| self.is_closed(one) && self.weeks_since_answer(one).is_none();
         let again = general.iter().copied().filter(|one| !self.is_new(one) && !is_skipped(one));
-        let all = [day, inbox, product].into_iter().flatten().chain(new).chain(again);
+        let all = [day, inbox, idea, product].into_iter().flatten().chain(new).chain(again);
         // a client's late answers belong to the week in which they were asked for
         let on_time = self.asked.values().filter(|one| one.copied.is_none_or(|(at, _)| self.weeks_since(at) == 0));
         let done = on_time.filter(|one| self.weeks_since_answer(&one.question) == Some(0)).count();

@@ -1,9 +1,10 @@
-//! The questions that come from a persona's own data: its products, its inbox and its dates.
+//! The questions that come from a persona's own data: its products, its inbox, its ideas and its dates.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use assistant::shortened;
 use contract::dates::GetDates;
+use contract::ideas::IdeaKind;
 use contract::inbox::{Conversation, ListConversations};
 use contract::questions::{Question, QuestionKind};
 use contract::{ApiError, Code};
@@ -19,6 +20,7 @@ use jiff::civil::Date;
 use sha2::{Digest as _, Sha256};
 
 use super::bank::{Bank, Phrases, words};
+use crate::ideas::Open;
 
 const PRODUCTS_MAX: usize = 60;
 /// With fewer short headings, they are a page's sections.
@@ -175,6 +177,19 @@ pub(super) fn from_inbox(bank: Bank, conversations: &[Conversation], products: &
     found.retain(|(askers, _)| *askers >= ASKERS_MIN);
     found.sort_by_key(|(askers, _)| std::cmp::Reverse(*askers));
     found.into_iter().map(|(_, question)| question).collect()
+}
+
+/// The open ideas of one kind that are questions. The answer to a customer's follows their question in its draft.
+pub(super) fn of_ideas(ideas: &[Open], kind: IdeaKind) -> Vec<Question> {
+    let question = |one: &Open| {
+        let text = one.idea.text.title.clone();
+        let asked = Question { id: one.question()?, text: text.clone(), ..Question::default() };
+        Some(match kind {
+            IdeaKind::Customer => Question { kind: QuestionKind::Inbox, lead_in: text.clone(), subject: text, ..asked },
+            _ => asked,
+        })
+    };
+    ideas.iter().filter(|one| one.suggested == Some(kind)).filter_map(question).collect()
 }
 
 /// The ticked holidays and events, soonest first, from a week before their lead time.

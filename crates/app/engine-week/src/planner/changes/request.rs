@@ -200,9 +200,17 @@ impl Planner {
         looks::ask_for(week, Reels::None);
         // an idea has a post of its own, which a rewrite can't become
         week.sources.retain(|source| source.topic.idea.is_none());
+        if let Some(stock) = &mut week.stock {
+            stock.may_grow = false;
+            // so that another idea is none that it has had
+            let had =
+                Vec::from_iter(entries.iter().flat_map(|entry| &entry.planned.proposals).map(|one| one.topic.idea));
+            stock.open.retain(|idea| !had.contains(&Some(idea.id)));
+        }
         for entry in entries {
             let first = entry.planned.proposals.first().map(|first| &first.topic);
-            let idea = first.filter(|topic| topic.idea.is_some() && topic.idea == entry.proposal.topic.idea).cloned();
+            let idea =
+                first.filter(|topic| topic.owners_idea().is_some() && topic.idea == entry.proposal.topic.idea).cloned();
             let written = self.call.engine.time_zone().to_datetime(entry.planned_at).date();
             week.sources.extend(entry.own_words().or(idea).map(|topic| Source::new(topic, written, (None, None))));
             // so that another idea is none that it has had

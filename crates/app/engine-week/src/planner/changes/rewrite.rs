@@ -68,7 +68,9 @@ impl Planner {
 
         // without its draft, because a wish may change even the owner's own words
         let place = Place { entry: None, ..entry.clone().into() };
-        let posts = vec![(place, completed.post.clone())];
+        let mut post = completed.post.clone();
+        post.is_general |= completed.keeps_topic && old.topic.is_general;
+        let posts = vec![(place, post)];
         let mut plan = steps::check(Arc::new(week), Remarks::default(), posts).await?;
         let Placed { checked, .. } = plan.placed.first_mut().ok_or(Reject::NotFound)?;
         let settled = case.settle(&completed, checked);
@@ -165,7 +167,7 @@ async fn stated_against_facts(
 fn keep_topic(topic: &mut Topic, entry: &Entry, case: &Case) {
     let quotations = std::mem::take(&mut topic.source.text);
     let item = topic.item;
-    *topic = Topic { is_passage: false, ..entry.proposal.topic.clone() };
+    *topic = Topic { is_passage: false, is_general: topic.is_general, ..entry.proposal.topic.clone() };
     topic.item = topic.item.or(item);
     topic.source.text = quotations;
     if let Some(link) = case.shown.link().filter(|link| link.len() <= domain::post::Card::URL_MAX) {

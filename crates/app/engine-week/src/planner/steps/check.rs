@@ -96,7 +96,8 @@ impl CheckedPlan {
     fn check_pictures(&mut self) {
         let week = &self.week;
         let is_owners = |one: &Placed| one.checked.topic.is_own() || one.checked.topic.item.is_some();
-        let has_own_photo = |one: &Placed| !one.place.own_photos(week).is_empty() || one.checked.topic.idea.is_some();
+        let has_own_photo =
+            |one: &Placed| !one.place.own_photos(week).is_empty() || one.checked.topic.owners_idea().is_some();
         let mut placed = Vec::from_iter(self.placed.iter_mut().filter(|one| !has_own_photo(one)));
         placed.sort_by_key(|one| !is_owners(one));
         let posts = Vec::from_iter(placed.iter().map(|one| (one.place.slot.day(), &one.post)));
@@ -133,6 +134,7 @@ impl CheckedPlan {
 fn bind_to_own_words(week: &Week, place: &Place, own: &Topic, post: &mut Post) {
     // an answer leaves out what its question names
     post.support.push(own.origin.clone());
+    post.is_general = false;
     post.source = week.sources.iter().position(|source| source.topic == *own);
     if !place.own_photos(week).is_empty() {
         post.drop_photos();
