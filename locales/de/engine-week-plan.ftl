@@ -124,3 +124,10 @@ discards-picture =
 result-better = Lief deutlich besser als üblich: { $format }. Verglichene Beiträge: { $count }.
 result-worse = Lief deutlich schlechter als üblich: { $format }. Verglichene Beiträge: { $count }.
 result-post = „{ $text }“ kam gut an. { $evidence }
+
+## Storys
+
+story-no-accounts = Kein Konto dieses Beitrags unterstützt Storys. Fügen Sie zuerst Instagram oder Facebook hinzu.
+story-is-empty = Eine Story braucht ein Bild oder Text. Ergänzen Sie zuerst den Beitrag.
+story-not-drawn = Dieser Text lässt sich nicht auf einer Story darstellen. Fügen Sie dem Beitrag zuerst eine Karte hinzu.
+story-waits = Diese Story wartet auf ihren Beitrag und wird mit ihm geplant.

@@ -41,3 +41,14 @@ waits-for-versions = Er wird erst eingeplant, wenn Sie wählen:
 share-caption = Diesen Text überall verwenden
 caption-shared = Alle Netzwerke haben jetzt diesen Text.
 keep-versions = Unterschiedliche Texte behalten
+
+## Storys
+
+story = Story
+story-hint = Eine Story zeigt nur ihr Bild, 24 Stunden lang.
+also-as-story = Auch als Story
+story-added = Story hinzugefügt.
+open-story = Story öffnen
+story-at = Auch als Story, { $moment }
+story-follows = Auch als Story, einige Stunden nach diesem Beitrag
+story-is-draft = Die Story bleibt ein Entwurf, bis dieser Beitrag geplant ist.

@@ -167,3 +167,10 @@ result-better = Did clearly better than usual: { $format }. Posts compared: { $c
 result-worse = Did clearly worse than usual: { $format }. Posts compared: { $count }.
 # $text (String), $evidence (String)
 result-post = “{ $text }” did well. { $evidence }
+
+## Stories
+
+story-no-accounts = None of this post’s accounts takes Stories. Add Instagram or Facebook first.
+story-is-empty = A Story needs a picture or some words. Add either to the post first.
+story-not-drawn = These words can’t be drawn on a Story. Add a card to the post first.
+story-waits = This Story waits for its post, and is scheduled with it.

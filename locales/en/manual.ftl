@@ -29,6 +29,9 @@ step-save = Save the pictures, copy the text
 step-save-files = Save the files, copy the text
 # $network (String)
 step-post = Post it on { $network }
+step-save-story = Save the file. A Story has no caption
+# $network (String)
+step-post-story = Add it to your Story on { $network }
 step-keep = Save the pictures and captions now
 step-mark = Post each one on its day, from what you saved
 lasts = The page closes with this dialog, or after 15 minutes.

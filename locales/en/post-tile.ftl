@@ -50,3 +50,15 @@ waits-for-versions = It isn’t scheduled until you choose:
 share-caption = Use this caption everywhere
 caption-shared = Every network has this caption now.
 keep-versions = Keep the different texts
+
+## Stories
+
+story = Story
+story-hint = A Story shows only its picture, for 24 hours.
+also-as-story = Also as a Story
+story-added = Story added.
+open-story = Open the Story
+# $moment (String)
+story-at = Also a Story, { $moment }
+story-follows = Also a Story, a few hours after this post
+story-is-draft = The Story is a draft until you schedule this post.

@@ -1,5 +1,8 @@
 //! Stories: one upright picture or video without a caption. Each network has its own option for them.
 
+use jiff::SignedDuration;
+use jiff::civil::{DateTime, Time, time};
+
 use crate::account::Account;
 use crate::id::{DocumentId, PostId};
 use crate::network::Network;
@@ -7,6 +10,17 @@ use crate::network::options::{OptionValue, Options};
 use crate::post::Draft;
 use crate::publishing_service::Service;
 use crate::text::rulebook::Placement;
+
+/// The odd minutes keep a Story off the queues' times.
+const DELAY: SignedDuration = SignedDuration::from_mins(185);
+const DELAY_MIN: SignedDuration = SignedDuration::from_mins(5);
+const EVENING: Time = time(20, 35, 0, 0);
+
+/// When the Story of a post at this time goes out: some hours later, but not at night. It keeps the day, so "today" stays true.
+pub fn time_after(post: DateTime) -> DateTime {
+    let usual = post.saturating_add(DELAY).min(post.date().to_datetime(EVENING));
+    usual.max(post.saturating_add(DELAY_MIN)).min(post.date().at(23, 59, 0, 0)).max(post)
+}
 
 /// The option that makes a post a Story there, and its value.
 fn option(network: Network) -> Option<(&'static str, &'static str)> {
@@ -49,6 +63,16 @@ impl Draft {
         let mut networks = Network::ALL.into_iter().filter(|network| option(*network).is_some());
         networks.all(|network| self.base.options.is_story(network))
     }
+
+    pub fn is_story_for(&self, account: &Account) -> bool {
+        self.content_for(account.id).is_some_and(|content| content.options.is_story(account.network))
+    }
+
+    /// Where a person posts it for this account, such as "Instagram" or "Instagram Stories".
+    pub fn destination(&self, account: &Account) -> String {
+        let name = account.network.name();
+        if self.is_story_for(account) { format!("{name} Stories") } else { name.to_owned() }
+    }
 }
 
 impl PostId {
@@ -56,5 +80,21 @@ impl PostId {
     #[must_use]
     pub fn story(self) -> Self {
         Self::new(DocumentId::of("story", self.uuid()).uuid())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_story_follows_its_post_on_the_same_day() {
+        let day = jiff::civil::date(2030, 1, 7);
+        assert_eq!(time_after(day.at(8, 30, 0, 0)), day.at(11, 35, 0, 0));
+        assert_eq!(time_after(day.at(19, 0, 0, 0)), day.at(20, 35, 0, 0));
+        for post in day.at(0, 0, 0, 0).series(jiff::Span::new().minutes(1)).take(24 * 60) {
+            let story = time_after(post);
+            assert!(story >= post && story.date() == day, "{post}");
+        }
     }
 }

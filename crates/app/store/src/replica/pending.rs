@@ -137,7 +137,9 @@ pub(super) async fn refuse(
     let by_program = by_program || domain::planted::is(domain::planted::Planted::RefusedIsDropped);
     // a teammate has added the same files, such as the cards of the same planned week, or the same calendar, photos or items
     let shared = ["import_media", "add_event_calendar", "add_photo_group", "add_fact", "add_instruction"];
-    let is_shared = shared.contains(&pending.name.as_str());
+    // or the Story of the same post, whose id is derived
+    let is_story = matches!(pending.mutation(), Ok(Mutation::CreatePost { draft, .. }) if draft.is_story());
+    let is_shared = is_story || shared.contains(&pending.name.as_str());
     let is_there = is_shared && matches!(serde_json::from_str(reject), Ok(Reject::Exists));
     let by_program = by_program || is_there;
     let id = pending.mid.to_string();

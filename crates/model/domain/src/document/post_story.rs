@@ -14,11 +14,15 @@ use crate::team::Right;
 #[serde(default, deny_unknown_fields)]
 pub struct PostStory {
     pub persona: Option<PersonaId>,
-    /// Required. The Story is [`PostId::story`] of it.
+    /// Required.
     pub post: Option<PostId>,
+    /// [`PostId::story`] of `post`, for queries.
+    pub story: Option<PostId>,
+    /// Of the post's whole draft. While it stays, so do the next two.
+    pub seen: Option<ContentHash>,
     /// Of what the Story's picture was drawn from.
     pub picture: Option<ContentHash>,
-    /// Of the post's persona, accounts and days.
+    /// Of the post's persona, accounts, labels and days.
     pub reach: Option<ContentHash>,
     /// The post's time, be it only a planned one.
     pub at: Option<Timestamp>,
@@ -29,12 +33,11 @@ pub struct PostStory {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Followed {
-    /// Not signed off as it is, or stopped by a client or an approver.
+    /// Not signed off as it is, on hold, missed, or stopped by a client or an approver.
     #[default]
     Draft,
     Signed,
-    Held,
-    /// It went to the trash, and took the Story along.
+    /// It went to the trash or lost its last account with Stories, and took the Story along.
     Discarded,
 }
 
