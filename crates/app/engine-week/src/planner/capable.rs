@@ -27,6 +27,8 @@ use super::stored;
 const POST_TOKENS: u32 = 650;
 /// Bytes of notes whose items take as many tokens as a post.
 const NOTES_PER_POST: usize = 400;
+/// So many ideas take as many tokens as a post.
+const IDEAS_PER_POST: usize = 15;
 /// A brief has no room for more.
 const NOTE_BYTES_MAX: usize = 12_000;
 
@@ -64,7 +66,7 @@ async fn prepare<'a>(
     week: Week,
 ) -> Result<Result<(Conversation<'a>, Option<String>), ShortContext>, ApiError> {
     let notes = week.notes.iter().map(|note| note.text.len()).sum::<usize>().min(NOTE_BYTES_MAX);
-    let size = week.slots.len() + 1 + notes.div_ceil(NOTES_PER_POST);
+    let size = week.slots.len() + 1 + notes.div_ceil(NOTES_PER_POST) + week.ideas_wanted().div_ceil(IDEAS_PER_POST);
     let answer_tokens = POST_TOKENS.saturating_mul(count(size));
     let photos = numbers(&week);
     let brief = blocking(move || week.brief()).await?;

@@ -67,7 +67,9 @@ pub(super) async fn import_answer(
             return Ok(result);
         }
     }
-    if is_pasted && answer.plan.posts.is_empty() && !items.are_own {
+    // a chat may go on with only its ideas, and then only the code shows whose they are
+    let has_ideas = !answer.plan.ideas.is_empty() && answer.code().is_some();
+    if is_pasted && answer.plan.posts.is_empty() && !items.are_own && !has_ideas {
         return Err(bad_request(engine.texts().week_plan.answer_no_plan()));
     }
     // only now, because an instruction may have changed the queues and removed drafts
@@ -98,6 +100,9 @@ pub(super) async fn import_answer(
     let designed = steps::design(&planner, checked, answer, &mut result).await?;
 
     let for_reels = steps::store(&planner, designed, label, &mut result).await?;
+    if answer.piece().is_none() && answer.asked.as_ref().is_none_or(|asked| asked.round != steps::Round::Arriving) {
+        result.undo.splice(0..0, crate::ideas::store(call, persona, &answer.plan.ideas).await?);
+    }
     let week_start = slots::week(engine, answer.first_day).map_or(planner.around, |week| week.start);
     planner.make_reels(week_start, &for_reels).await;
 

@@ -189,7 +189,7 @@ impl Week {
 
     /// The owner's news and notices come first. The rest are the least used first, and of those the newest.
     fn listed(&self) -> Vec<Listed> {
-        let used = Used::new(&self.posted);
+        let used = Used::new(&self.posted, self.today);
         let quotations = self.recent_quotations();
         let mut ranked = Vec::new();
         for (at, source) in self.sources.iter().enumerate().filter(|(at, source)| self.is_offered(*at, source)) {
@@ -248,6 +248,7 @@ impl Week {
     /// The first words of each recent topic's longest quotation.
     fn recent_quotations(&self) -> Vec<String> {
         let topics = self.used.iter().chain(self.posted.iter().map(|(_, topic)| topic));
+        let topics = topics.filter(|topic| !topic.is_general);
         let lines = topics.filter_map(|topic| topic.source.text.lines().max_by_key(|line| line.len()));
         lines.map(|line| spaced(line, RECOGNISED)).filter(|words| words.len() >= RECOGNISED_MIN).collect()
     }
