@@ -101,6 +101,8 @@ pub(super) fn all() -> Vec<(&'static str, Value)> {
             "answer_reel_question",
             json!({ "persona": NOBODY, "network": "tiktok", "key": "privacy", "answer": "inbox" }),
         ),
+        ("add_story", json!({ "post": NOBODY })),
+        ("get_story", json!({ "post": NOBODY })),
         ("dismiss_ffmpeg_hint", json!({})),
         ("add_account_to_drafts", json!({ "account": NOBODY, "posts": [NOBODY] })),
         ("check_post_facts", json!({ "persona": NOBODY, "text": "T", "post": NOBODY, "day": "2030-01-01" })),

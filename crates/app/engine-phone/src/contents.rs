@@ -58,6 +58,7 @@ pub(crate) async fn of(engine: &Engine, one: &Delivery) -> Result<Contents, ApiE
     for (number, part) in (1_usize..).zip(parts) {
         let text = part.text.to_owned();
         match (part.is_reply, part.is_comment) {
+            (false, _) if content.options.is_story(network) => {}
             (false, _) => contents.caption = text,
             (true, false) => contents.extras.push(Text { label: t.part(number), text }),
             (true, true) => contents.extras.push(Text { label: t.first_comment().to_owned(), text }),
@@ -120,7 +121,8 @@ pub(crate) fn stem(engine: &Engine, one: &Delivery) -> String {
     }
     let title: String = words.join(" ").chars().take(TITLE_MAX).collect();
     let day: String = day.chars().filter(|c| is_safe_in_name(*c)).collect();
-    format!("{day} {title}").trim_end_matches([' ', '.', ',', '!', '…']).to_owned()
+    let kind = if one.post.draft.is_story_for(&one.account) { " Story" } else { "" };
+    format!("{day}{kind} {title}").trim_end_matches([' ', '.', ',', '!', '…']).to_owned()
 }
 
 /// From this account's own version. The title of a post that several personas share may be about another one.

@@ -78,7 +78,7 @@ fn profile(one: &Delivery) -> Html {
         div.profile data-network=(one.account.network.wire()) {
             span.avatar aria-hidden="true" { (handle.trim_start_matches('@').chars().next().unwrap_or(' ')) }
             b { bdi { (handle) } }
-            span.network { (one.account.network.name()) }
+            span.network { (one.post.draft.destination(&one.account)) }
         }
     }
 }

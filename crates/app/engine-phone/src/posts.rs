@@ -103,7 +103,7 @@ async fn captions(engine: &Engine, jobs: &[JobId]) -> Result<Response, ApiError>
     let mut sections = Vec::new();
     for one in &offers.ready {
         let contents = contents::of(engine, one).await?;
-        let heading = format!("=== {} ({}) ===", contents::stem(engine, one), one.account.network.name());
+        let heading = format!("=== {} ({}) ===", contents::stem(engine, one), one.post.draft.destination(&one.account));
         sections.push(format!("{heading}\n\n{}\n\n{}", contents.caption, contents.extras_text()));
     }
     let day = engine.time_zone().to_datetime(first.job.due_at).date();

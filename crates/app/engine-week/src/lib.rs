@@ -14,7 +14,7 @@ mod questions;
 mod recommendations;
 mod shared_id;
 
-pub use self::planner::{import_plan, remind};
+pub use self::planner::{import_plan, remind, stories};
 
 /// Marks this crate's command handlers.
 #[derive(Debug)]

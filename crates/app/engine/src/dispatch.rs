@@ -40,7 +40,10 @@ pub(crate) async fn by_name(call: &Call, name: &str, mut body: Value) -> Result<
         };
     }
     let (access, start): (_, Start) = contract::commands!(dispatch);
-    Cause::User.scope(engine_core::outdated::with_held_posts(call.guard(name, access, start(call, body)?))).await
+    let running = engine_core::outdated::with_held_posts(call.guard(name, access, start(call, body)?));
+    let reply = Cause::User.scope(running).await;
+    engine_week::stories::follow_after(call, access).await;
+    reply
 }
 
 type Start = fn(&Call, Value) -> Result<Answer<'_, String>, ApiError>;

@@ -66,6 +66,9 @@ pub fn ManualSheet(props: &Props) -> Html {
             return html! { <OutsideDays job={job.clone()} {why} onclose={props.onclose.clone()} /> };
         }
         let mut content = Cow::into_owned(content);
+        if content.options.is_story(account.network) {
+            content.parts.iter_mut().for_each(|part| part.text.clear());
+        }
         let title = take_title(&mut content, account);
         let is_shown = |id: MediaId| content.parts.iter().flat_map(|part| &part.images).any(|image| image.media == id);
         let has_video = view.media.iter().any(|media| media.video.is_some() && is_shown(media.id));
@@ -199,7 +202,11 @@ fn Sheet(props: &SheetProps) -> Html {
     let is_long = has_title || words.chars().count() > SHORT_TEXT_MAX || words.lines().count() > SHORT_LINES_MAX;
     let class = classes!("manual-sheet", (is_long || !slides.is_empty()).then_some("two-columns"));
     let save = if files == Files::Mixed { t.step_save_files() } else { t.step_save() };
-    let steps = vec![save.to_owned(), t.step_post(network.name())];
+    let steps = if props.content.options.is_story(network) {
+        vec![t.step_save_story().to_owned(), t.step_post_story(network.name())]
+    } else {
+        vec![save.to_owned(), t.step_post(network.name())]
+    };
     let hint = if in_week > 0 { t.week_hint(in_week) } else { String::new() };
     let footer = html! {
         <>

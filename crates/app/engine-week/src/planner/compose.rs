@@ -2,7 +2,7 @@
 
 use assistant::shortened;
 use assistant::week::looks::Picture;
-use assistant::week::{Checked, Post, Version, Week};
+use assistant::week::{Checked, Post, Version, Week, story};
 use contract::ApiError;
 use contract::week_plan::{PictureKind, Topic};
 use domain::days::Days;
@@ -76,7 +76,12 @@ impl Planner {
         picture: &Picture,
         mut written: Written,
     ) -> Result<Composed, ApiError> {
-        let mut draft = self.empty_draft(&topic, &place.slot.accounts).await?;
+        let story = week.is_story(post).then(|| story::picture(picture, &post.text));
+        let picture = story.as_ref().unwrap_or(picture);
+        let accounts = if story.is_some() { self.story_accounts() } else { place.slot.accounts.clone() };
+        let mut draft = self.empty_draft(&topic, &accounts).await?;
+        // a Story has one picture
+        let photos = photos.get(..1).filter(|_| story.is_some()).unwrap_or(photos);
         self.label(&mut draft, post.format);
         let mut versions = week.versions(post, &topic.source.link);
         for (version, account) in versions.iter_mut().zip(&week.accounts).filter(|_| !photos.is_empty()) {

@@ -202,12 +202,12 @@ impl Planner {
         week: impl Fn(&Schedule) -> Option<K>,
     ) -> BTreeMap<K, Tally<'_>> {
         let mut weeks = BTreeMap::<K, Tally<'_>>::new();
-        let timed = self.posts.iter().filter_map(|post| post.schedule.as_ref());
+        let timed = self.posts.iter().filter(|post| !post.draft.is_story()).filter_map(|post| post.schedule.as_ref());
         for key in timed.filter_map(&week) {
             weeks.entry(key).or_default().staying += 1;
         }
         for entry in self.history.iter().filter(|entry| entry.is_open() && entry.time.at > self.call.engine.now()) {
-            let Some(key) = week(&entry.time) else { continue };
+            let Some(key) = week(&entry.time).filter(|_| !entry.is_story()) else { continue };
             let tally = weeks.entry(key).or_default();
             let topic = &entry.proposal.topic;
             if entry.is_untouched() && !wished.contains(&entry.post.id) && !topic.is_own() && topic.item.is_none() {

@@ -47,6 +47,7 @@ pub(crate) mod sources;
 mod steps;
 mod stock;
 mod stored;
+pub mod stories;
 mod true_days;
 mod warnings;
 

@@ -39,7 +39,8 @@ async fn list_unplanned_accounts(
             let is_planned = drafts.iter().any(|entry| entry.accounts().contains(&account.id));
             let takes_every_post = takes_planned_posts(account);
             let takes_reels = reel::takes_only_videos(account);
-            let suited = drafts.iter().filter(|entry| takes_every_post || (takes_reels && entry.reel.is_some()));
+            let suited = drafts.iter().filter(|entry| may_join(entry, account));
+            let suited = suited.filter(|entry| takes_every_post || (takes_reels && entry.reel.is_some()));
             let posts: Vec<_> = suited.map(|entry| entry.post.id).collect();
             if !is_planned && !account.removed && !posts.is_empty() {
                 let network = account.network;
@@ -69,12 +70,17 @@ async fn add_account_to_drafts(call: &Call, command: AddAccountToDrafts) -> Resu
         return Err(Reject::NotFound.into());
     }
     let mut added = AccountAddedToDrafts::default();
-    for entry in entries.iter().filter(|entry| !entry.accounts().contains(&account.id)) {
+    for entry in entries.iter().filter(|entry| may_join(entry, &account) && !entry.accounts().contains(&account.id)) {
         added.undo.extend(keep_through(call, &entry.post, add(engine, entry, &account)).await?);
         added.changed.push(entry.post.id);
     }
     added.undo.reverse();
     Ok(added)
+}
+
+/// A post's Story gets its accounts from that post.
+fn may_join(entry: &Entry, account: &Account) -> bool {
+    !entry.is_story() || (account.takes_stories() && entry.story_of.is_none())
 }
 
 /// Returns each change's undo, oldest first.

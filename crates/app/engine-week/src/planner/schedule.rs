@@ -22,8 +22,8 @@ use engine_planning::posts::policies::review_needed;
 use store::PostFilter;
 
 use super::commands::{check_count, views};
-use super::persona_of;
 use super::stored::{self, Entry};
+use super::{persona_of, stories};
 
 #[handler]
 async fn schedule_planned_drafts(
@@ -165,10 +165,15 @@ async fn obstacle(call: &Call, entry: &Entry, others: &[Entry]) -> Result<Option
             return Ok(Some((Hold::Warning, error)));
         }
     }
+    if entry.is_story() {
+        let waits = stories::waits_for_post(&call.engine, entry, others).await?;
+        return Ok(waits.then(|| (Hold::Rule, bad_request(call.engine.texts().week_plan.story_waits()))));
+    }
     let filter = PostFilter { accounts: view.accounts.clone(), ..PostFilter::default() };
     let scheduled = call.engine.store.posts_between(view.at, plus(view.at, 60), &filter).await;
-    let collides =
-        |other: &Entry| other.time.at == view.at && other.accounts().iter().any(|id| view.accounts.contains(id));
+    let collides = |other: &Entry| {
+        !other.is_story() && other.time.at == view.at && other.accounts().iter().any(|id| view.accounts.contains(id))
+    };
     let is_taken = !scheduled.map_err(storage)?.is_empty() || others.iter().any(collides);
     Ok(is_taken.then(|| (Hold::Rule, PlanProblem::TimeTaken.into())))
 }

@@ -36,6 +36,7 @@ const USUAL_TIME: Time = time(10, 0, 0, 0);
 pub(super) const VIDEO_DAYS: [Weekday; 3] = [Weekday::Monday, Weekday::Wednesday, Weekday::Friday];
 /// For a post that no slot is left for.
 const EXTRA_TIMES: [Time; 3] = [time(12, 0, 0, 0), time(15, 0, 0, 0), time(18, 0, 0, 0)];
+const STORY_TIME: Time = time(12, 5, 0, 0);
 /// From midnight, so many hours are tried for a post that can't wait.
 const URGENT_HOURS_MAX: usize = 72;
 /// How far ahead free slots are looked for.
@@ -160,7 +161,10 @@ impl Planner {
             }
         }
         let shares_accounts = |theirs: &[AccountId]| theirs.is_empty() || theirs.iter().any(|id| accounts.contains(id));
-        let drafts = self.history.iter().filter(|entry| entry.is_open() && shares_accounts(&entry.accounts()));
+        let drafts = self
+            .history
+            .iter()
+            .filter(|entry| entry.is_open() && !entry.is_story() && shares_accounts(&entry.accounts()));
         let (in_slots, moved): (Vec<_>, Vec<_>) =
             drafts.partition(|entry| slots.iter().any(|slot| slot.at == entry.time.at));
         slots.retain(|slot| in_slots.iter().all(|entry| entry.time.at != slot.at));
@@ -213,6 +217,16 @@ impl Planner {
         Slot::on(day, time, &self.zone_name()).filter(|slot| self.is_vacant(slot.at, taken))
     }
 
+    pub(super) fn story_accounts(&self) -> Vec<AccountId> {
+        self.accounts.iter().filter(|account| account.takes_stories()).map(|account| account.id).collect()
+    }
+
+    /// A time for a Story on `day`, at or soon after `time`. It takes no slot if their times are `taken`.
+    pub(super) fn story_slot(&self, day: Date, time: Option<Time>, taken: &[Timestamp]) -> Option<Slot> {
+        let times = day.to_datetime(time.unwrap_or(STORY_TIME)).series(5.minutes());
+        times.take_while(|time| time.date() == day).find_map(|time| self.vacant_slot(day, time.time(), taken))
+    }
+
     /// A time outside the queues within `days`, on the `wanted` day if it can be.
     pub(super) fn slot_within(&self, days: Days, wanted: Option<Date>, taken: &[Timestamp]) -> Option<Slot> {
         let is_in_time = |slot: &Slot| days.contains(slot.day());
@@ -252,7 +266,8 @@ impl Planner {
         let mut accounts = self.account_ids();
         accounts.extend(self.video_accounts.iter().map(|account| account.id));
         self.make_room(&mut slots, candidates, week);
-        let is_ours = |entry: &&Entry| entry.accounts().iter().all(|account| accounts.contains(account));
+        let is_ours =
+            |entry: &&Entry| !entry.is_story() && entry.accounts().iter().all(|account| accounts.contains(account));
         let drafts = self.history.iter().filter(|entry| may_go(entry) && week.contains(&entry.time.at)).filter(is_ours);
         let mut places: Vec<Place> = drafts.cloned().map(Place::from).collect();
         places.extend(slots.into_iter().map(|slot| Place { slot, entry: None }));
@@ -278,7 +293,8 @@ impl Planner {
         let zone = TimeZone::get(&name).unwrap_or(TimeZone::UTC);
         let time = self.best_time().await;
         let day_of = |at: Timestamp| zone.to_datetime(at).date();
-        let taken: Vec<Date> = self.posts.iter().filter_map(|post| Some(day_of(post.schedule.as_ref()?.at))).collect();
+        let in_feed = self.posts.iter().filter(|post| !post.draft.is_story());
+        let taken: Vec<Date> = in_feed.filter_map(|post| Some(day_of(post.schedule.as_ref()?.at))).collect();
         let days = day_of(week.start).series(1.day()).take_while(|day| *day <= day_of(week.end));
         let is_posting_day = |day: &Date| !self.has_only_video_accounts() || VIDEO_DAYS.contains(&day.weekday());
         let days = days.filter(|day| !taken.contains(day) && is_posting_day(day));

@@ -333,13 +333,20 @@ async fn with_posts(engine: &Engine, documents: Vec<Typed<PlannedDraft>>) -> Res
     Ok(entries)
 }
 
-/// Those that are planned for this day or later, by time, whatever became of them.
-#[boxed::boxed]
+/// Those that are planned for this day or later, by time, whatever became of them. A post's Story is left out: it only
+/// repeats that post, and follows it.
 pub(super) async fn since(
     engine: &Engine,
     persona: Option<PersonaId>,
     from: Timestamp,
 ) -> Result<Vec<Entry>, ApiError> {
+    let mut entries = all_since(engine, persona, from).await?;
+    entries.retain(|entry| entry.story_of.is_none());
+    Ok(entries)
+}
+
+#[boxed::boxed]
+async fn all_since(engine: &Engine, persona: Option<PersonaId>, from: Timestamp) -> Result<Vec<Entry>, ApiError> {
     let day = from.to_zoned_datetime(jiff::tz::TimeZone::UTC).date();
     let values = vec![day.to_string().into(), persona.map(|id| id.to_string()).into()];
     let rows = engine.store.bulk_query(SINCE, values).await.map_err(storage)?;
@@ -351,7 +358,7 @@ pub(super) async fn since(
 
 /// Those that are planned for the past week or later, whatever became of them.
 pub(super) async fn recent(engine: &Engine, persona: Option<PersonaId>) -> Result<Vec<Entry>, ApiError> {
-    since(engine, persona, plus(engine.now(), -7 * DAY_S)).await
+    all_since(engine, persona, plus(engine.now(), -7 * DAY_S)).await
 }
 
 /// Those that the plan shows. One whose time has passed stays for another week.

@@ -4,7 +4,7 @@ use domain::account::Account;
 use domain::assist::Problem;
 use domain::id::AccountId;
 use domain::image_cards::{Fields, Slide};
-use domain::network::options::{self, OptionValue};
+use domain::network::options::{self, OptionValue, Options};
 use domain::post::{Content, Part};
 use domain::text::{PartText, Room, Rule, fix, measure};
 
@@ -62,12 +62,22 @@ impl Week {
         if preferences(&self.lessons).hashtags.unwrap_or(custom.needs_hashtags) { custom.hashtags } else { 0 }
     }
 
+    /// Whether the post becomes a Story, which goes only to the accounts that take them.
+    pub fn is_story(&self, post: &Post) -> bool {
+        post.is_story && self.accounts.iter().any(Account::takes_stories)
+    }
+
     /// One for each account. `link` is that of the post's source.
     pub fn versions(&self, post: &Post, link: &str) -> Vec<Version> {
         self.accounts.iter().map(|account| self.version(post, link, account)).collect()
     }
 
     fn version(&self, post: &Post, link: &str, account: &Account) -> Version {
+        if self.is_story(post) {
+            // nobody sees the text, but a rewrite starts from it
+            let content = Content { options: Options::of_story(), ..Content::text(&post.text) };
+            return Version { account: account.id, content, pictures: 1, is_plain: true, problems: Vec::new() };
+        }
         let (rules, custom) = (account.rules(), Custom::of(account.network));
         let target = Target { rules: vec![rules], network: None, number: 0 };
         let limits = |texts: &[String]| too_long(&self.persona, &target, texts);

@@ -33,6 +33,7 @@ pub mod recheck;
 mod repeats;
 mod shots;
 mod slot;
+pub mod story;
 mod support;
 mod wording;
 

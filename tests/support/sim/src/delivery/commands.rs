@@ -61,7 +61,7 @@ pub const UNRELATED: &str = "
     save_report_preset delete_report_preset preview_service_import list_service_channels add_comment
     edit_comment delete_comment resolve_comment dismiss_reply_burst create_automation_webhook draft_reply
     read_card save_contact delete_contact save_snippet delete_snippet draft_template save_entry delete_entry
-    add_account_to_drafts confirm_plan_warning fix_plan_warning import_second_reading take_last_look answer_reel_question dismiss_ffmpeg_hint
+    add_story add_account_to_drafts confirm_plan_warning fix_plan_warning import_second_reading take_last_look answer_reel_question dismiss_ffmpeg_hint
     set_idea_day draft_week cancel_draft_week keep_planned_draft move_planned_draft replace_planned_draft
     set_plan_settings discard_planned_drafts explain_discard forget_plan_lessons import_week_plan draft_piece answer_suggested_name
     save_idea move_idea delete_idea draft_idea save_column move_column delete_column save_search delete_search

@@ -32,6 +32,7 @@ const SWITCHED_OFF: &[&str] = &[
     "removed_logins",
     "retention",
     "semantic_search",
+    "stories",
     "time_zone",
     "trends",
     "vault_reminder",

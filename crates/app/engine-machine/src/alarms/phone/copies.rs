@@ -73,7 +73,7 @@ impl PhoneCopy {
         Ok(Self {
             hash: one.job.hash,
             due_at: one.job.due_at,
-            network: one.account.network.name().to_owned(),
+            network: one.post.draft.destination(&one.account),
             code: own.random_text()?,
             stage: Stage::Sending { failures: 0 },
             messages: Vec::new(),

@@ -43,7 +43,9 @@ pub(super) fn of(engine: &Engine, one: &Delivery, content: &Content, text_limit:
             ));
         }
         let label = if part.is_comment { Some(t.phone_comment().to_owned()) } else { place };
-        texts.push((label.unwrap_or_else(|| t.phone_text().to_owned()), part.text.to_owned()));
+        if !content.options.is_story(network) {
+            texts.push((label.unwrap_or_else(|| t.phone_text().to_owned()), part.text.to_owned()));
+        }
     }
     // one message for all of them, because ntfy.sh limits how many it takes
     let alt_texts = match alts.as_slice() {

@@ -301,6 +301,7 @@ async fn shown(engine: &Engine, entry: &Entry) -> Result<Shown, ApiError> {
         photo,
         alt: alt.unwrap_or_default().to_owned(),
         is_reel,
+        is_story: entry.is_story(),
         poll: poll.map(|(.., choices)| choices.texts().to_vec()).unwrap_or_default(),
         slides,
     })

@@ -70,6 +70,7 @@ impl Planner {
         let place = Place { entry: None, ..entry.clone().into() };
         let mut post = completed.post.clone();
         post.is_general |= completed.keeps_topic && old.topic.is_general;
+        post.is_story = entry.is_story();
         let posts = vec![(place, post)];
         let mut plan = steps::check(Arc::new(week), Remarks::default(), posts).await?;
         let Placed { checked, .. } = plan.placed.first_mut().ok_or(Reject::NotFound)?;

@@ -61,6 +61,9 @@ pub(in crate::planner) async fn assign(
 
     let (rewrites, mut offered): (Vec<Post>, Vec<Post>) =
         others.into_iter().partition(|post| rewrites_own_words(post, &openings));
+    let has_stories = !planner.story_accounts().is_empty();
+    let mut stories = Vec::from_iter(offered.extract_if(.., |post| has_stories && post.is_story));
+    stories.retain(|post| !is_about_changes || items.iter().any(|item| post.quotes(&item.topic.source.text)));
     if let Some(count) = number_asked_for(planner, answer) {
         let is_news = |post: &Post| items.iter().any(|item| post.quotes(&item.topic.source.text));
         let count = count.saturating_sub(parts.posts.iter().filter(|(_, post)| !post.is_story).count());
@@ -94,6 +97,11 @@ pub(in crate::planner) async fn assign(
             missing.push(place.slot.when.local);
         }
     }
+    places.extend(replaced.iter().cloned());
+    for (place, post) in place_stories(planner, stories, &places, &written, result) {
+        replaced.push(place.clone());
+        posts.push((place, post));
+    }
     posts.sort_by_key(|(place, _)| place.slot.at);
     replaced.sort_by_key(|place| place.slot.at);
     let mut week = planner.week(&replaced, candidates).await?.week;
@@ -104,6 +112,51 @@ pub(in crate::planner) async fn assign(
         }
     }
     Ok(Assigned { week: Arc::new(week), posts, missing })
+}
+
+/// A Story gets a time beside the `slots`, on the day that it names. It replaces an untouched one that an earlier answer planned for that day.
+fn place_stories(
+    planner: &Planner,
+    stories: Vec<Post>,
+    slots: &[Place],
+    written: &[&str],
+    result: &mut WeekImported,
+) -> Vec<(Place, Post)> {
+    let is_spare = |entry: &&Entry| {
+        entry.is_story()
+            && entry.is_untouched()
+            && entry.proposal.topic.part.is_none()
+            && entry.time.at >= planner.around
+    };
+    let spare = Vec::from_iter(planner.history.iter().filter(is_spare).cloned().map(Place::from));
+    let openings =
+        Vec::from_iter(spare.iter().map(|place| Opening { takes: Takes::NamedPost, ..opening(planner, place) }));
+    let outcomes = pasted(&stories, &openings, written);
+    let unclaimed = spare.iter().enumerate().filter(|(at, _)| !outcomes.contains(&Outcome::Placed(*at)));
+    let mut unclaimed = Vec::from_iter(unclaimed.map(|(_, place)| place.clone()));
+    let mut taken = Vec::from_iter(slots.iter().map(|place| place.slot.at));
+    let mut placed = Vec::new();
+    for (post, outcome) in stories.into_iter().zip(outcomes) {
+        let day = post.day.unwrap_or_else(|| planner.first_day());
+        let place = match outcome {
+            Outcome::Unchanged => {
+                result.unchanged += 1;
+                continue;
+            }
+            Outcome::Placed(at) | Outcome::Moved(at) => spare.get(at).cloned(),
+            Outcome::NoRoom => match unclaimed.iter().position(|place| place.slot.day() == day) {
+                Some(at) => Some(unclaimed.remove(at)),
+                None => planner.story_slot(day, post.time, &taken).map(|slot| Place { slot, entry: None }),
+            },
+        };
+        let Some(place) = place else {
+            result.notes.push(notes::left_out(&planner.call.engine, &post));
+            continue;
+        };
+        taken.push(place.slot.at);
+        placed.push((place, post));
+    }
+    placed
 }
 
 /// The posts a week that this answer has read in a note. Its brief had the slots of the earlier number.

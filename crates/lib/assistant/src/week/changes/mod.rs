@@ -94,6 +94,7 @@ pub struct Shown {
     pub poll: Vec<String>,
     /// Its slides are played as a video.
     pub is_reel: bool,
+    pub is_story: bool,
 }
 
 impl Shown {

@@ -136,6 +136,7 @@ impl Week {
             lines.push(format!("slide headline: {headline}{text}{photo}"));
         }
         lines.extend(shown.is_reel.then(|| "Its card and slides play as a video.".to_owned()));
+        lines.extend(shown.is_story.then(|| "It is a Story: people see only its card.".to_owned()));
         lines.extend(shown.poll.iter().map(|choice| format!("poll: {choice}")));
         lines.extend(cut(&shown.support).lines().map(|line| format!("support: {line}")));
         lines
