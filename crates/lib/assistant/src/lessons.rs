@@ -34,6 +34,9 @@ pub struct Learned {
 
 /// The proposal that a draft is, or that it was edited from.
 pub fn current<'a>(proposals: &'a [Proposal], draft: &Draft) -> Option<&'a Proposal> {
+    if let [only] = proposals {
+        return Some(only);
+    }
     // a text that was written anew resembles none of them, and comes from the newest
     domain::planning::origin(proposals, draft).or(proposals.last())
 }

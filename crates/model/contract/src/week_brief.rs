@@ -21,7 +21,7 @@ pub struct GetWeekBrief {
     /// The first day, at most a year ahead. By default the week starts now.
     pub from: Option<Date>,
     /// 1, 2 or 4; by default 1. The text lists the slots of all weeks, and asks for the first week that has any. Each import's
-    /// `follow_up` then asks for the next. With `missing_only`, it continues a plan in a new chat.
+    /// `follow_up` then asks for the next. Several weeks imply `missing_only`, so the same call continues a plan in a new chat.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub weeks: Option<u8>,
     /// Also draws the photos with their numbers as one picture.
@@ -107,7 +107,7 @@ pub struct WeekImported {
     pub undo: Vec<u64>,
 }
 
-/// Where a plan of several weeks goes on. For a new chat, pass its `from` and `weeks` to `get_week_brief`, with `missing_only`.
+/// Where a plan of several weeks goes on. For a new chat, pass its `from` and `weeks` to `get_week_brief`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NextWeek {
     /// The first day of the whole plan.

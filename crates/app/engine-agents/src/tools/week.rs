@@ -51,11 +51,16 @@ impl WeekTool {
         match self {
             Self::GetWeekBrief => {
                 let from = text("The first day as YYYY-MM-DD. By default, the week starts now");
+                let weeks = "By default 1. You write one week at a time, and each import's follow_up asks for the next";
+                let weeks = json!({ "type": "integer", "enum": [1, 2, 4], "description": weeks });
                 ToolDefinition {
                     name: GetWeekBrief::NAME,
                     description: "Returns the brief for a week of posts: the business, its facts, the free slots and the shape of \
                         the plan, with a picture of its numbered photos. Pass your plan to import_week_plan. Saves nothing.",
-                    parameters: object(&[], json!({ "persona": persona, "accounts": accounts, "from": from })),
+                    parameters: object(
+                        &[],
+                        json!({ "persona": persona, "accounts": accounts, "from": from, "weeks": weeks }),
+                    ),
                 }
             }
             Self::GetChangeRequest => ToolDefinition {
@@ -88,6 +93,7 @@ struct BriefArguments {
     #[serde(default)]
     accounts: Vec<String>,
     from: Option<Date>,
+    weeks: Option<u8>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -124,6 +130,7 @@ async fn brief(call: &Call, arguments: BriefArguments) -> Result<WeekReply, ApiE
     let mut command = GetWeekBrief::default();
     (command.persona, command.accounts) = resolve(call, arguments.persona, &arguments.accounts).await?;
     (command.from, command.contact_sheet) = (arguments.from, true);
+    command.weeks = arguments.weeks;
     let brief = call.run(command).await?;
     Ok(with_sheet(brief.text, brief.contact_sheet.as_deref()))
 }

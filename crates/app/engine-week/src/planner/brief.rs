@@ -3,7 +3,7 @@
 use assistant::topics::Candidate;
 use assistant::week::code::{self, short_id};
 use assistant::week::form::{self, SHORT_SLOTS_MAX};
-use assistant::week::{Photo, Slot, Source, Week, feedback, looks};
+use assistant::week::{Photo, Slot, Source, Week, feedback, looks, span};
 use contract::ApiError;
 use contract::assistant::Source as Text;
 use contract::models::ModelFault;
@@ -26,9 +26,10 @@ use jiff::civil::Date;
 use super::changes::wishes;
 use super::news_import::unread_notes;
 use super::news_items::source_of;
+use super::period::{Batch, Period};
 use super::slots::Place;
 use super::stored::Entry;
-use super::{Planner, REST_S, check_accounts, format_name, persona_of, photos, slots};
+use super::{Planner, REST_S, check_accounts, format_name, persona_of, photos};
 
 /// Two posts a day. A longer answer would be cut off, and planning again fills the rest.
 pub(super) const SLOTS_MAX: usize = 14;
@@ -45,26 +46,29 @@ async fn get_week_brief(call: &Call, command: GetWeekBrief) -> Result<WeekBrief,
     if is_local_only(engine, Some(persona)).await? {
         return Err(ModelFault::LocalOnly.into());
     }
-    let days = slots::week(engine, command.from.filter(|_| command.piece.is_none()))?;
-    let mut planner = Planner::new(call, Some(persona), &command.accounts, days.start).await?;
+    let period = match command.piece {
+        Some(_) => Period::new(engine, None, None)?,
+        None => Period::new(engine, command.from, command.weeks)?,
+    };
+    let mut planner = Planner::new(call, Some(persona), &command.accounts, period.days.start).await?;
     if let Some(piece) = command.piece {
         planner.choose_piece(&short_id(piece)).await?;
     }
     let candidates = planner.candidates(planner.first_day()).await?;
-    let may_go: fn(&Entry) -> bool = match command.missing_only {
+    let may_go: fn(&Entry) -> bool = match command.missing_only || period.span.is_some() {
         true => Entry::is_unwritten,
         false => |entry| if entry.proposal.topic.is_own() { entry.is_unwritten() } else { entry.is_untouched() },
     };
-    let mut places = match command.piece {
+    let places = match command.piece {
         Some(_) => planner.piece_places().await?,
-        None => planner.places(&days, &candidates, may_go).await?,
+        None => planner.places(&period.days, &candidates, may_go).await?,
     };
-    places.truncate(if command.short { SHORT_SLOTS_MAX } else { SLOTS_MAX });
+    let batch = period.batch(engine, places, if command.short { SHORT_SLOTS_MAX } else { SLOTS_MAX });
     // notes are read even if the week is full
-    if places.is_empty() && (command.piece.is_some() || unread_notes(engine, persona).await?.is_empty()) {
+    if batch.places.is_empty() && (command.piece.is_some() || unread_notes(engine, persona).await?.is_empty()) {
         return Err(bad_request(engine.texts().week_plan.brief_no_slots()));
     }
-    let mut week = planner.week(&places, candidates).await?.for_writer();
+    let mut week = planner.week_for(&batch, candidates).await?;
     if command.short {
         form::shorten(&mut week);
     }
@@ -72,7 +76,7 @@ async fn get_week_brief(call: &Call, command: GetWeekBrief) -> Result<WeekBrief,
         return Err(bad_request(engine.texts().week_plan.brief_no_facts()));
     }
     let mut brief = WeekBrief::default();
-    brief.slots = places.into_iter().map(|place| place.slot.when).collect();
+    brief.slots = batch.places.into_iter().chain(batch.later).map(|place| place.slot.when).collect();
     brief.photos = numbers(&week);
     brief.text = blocking(move || week.brief()).await?;
     if command.contact_sheet {
@@ -89,11 +93,13 @@ pub(super) fn numbers(week: &Week) -> Vec<(u32, MediaId)> {
 pub(super) struct Gathered {
     pub week: Week,
     offered: Vec<Photo>,
+    resting: Vec<Photo>,
 }
 
 impl Gathered {
     pub(super) fn for_writer(mut self) -> Week {
         self.week.photos = self.offered;
+        span::offer_resting(&mut self.week, self.resting, photos::OFFERED_MAX);
         self.week
     }
 }
@@ -135,6 +141,17 @@ impl Planner {
         Ok(week)
     }
 
+    /// What the writer of this batch is told. From then on it plans around the batch's week.
+    #[boxed::boxed]
+    pub(super) async fn week_for(&mut self, batch: &Batch, candidates: Vec<Candidate>) -> Result<Week, ApiError> {
+        self.around = self.around.max(batch.period.days.start);
+        let mut gathered = self.week(&[batch.places.as_slice(), &batch.later].concat(), candidates).await?;
+        if let Some((span, last)) = batch.period.span.zip(batch.places.last()) {
+            span::ask_for(&mut gathered.week, span, last.slot.when.local);
+        }
+        Ok(gathered.for_writer())
+    }
+
     /// The drafts of `places` are about to be replaced, so their topics and photos count as unused, unless they are the owner's.
     #[boxed::boxed]
     pub(super) async fn week(&self, places: &[Place], candidates: Vec<Candidate>) -> Result<Gathered, ApiError> {
@@ -143,7 +160,7 @@ impl Planner {
         let mut week = self.bare_week(first).await?;
         week.sources = match self.piece_topic() {
             Some(topic) => vec![Source::new(topic, week.today, (None, None))],
-            None => self.sources(candidates, week.today, first).await?,
+            None => self.sources(candidates, week.today, first, places.last()).await?,
         };
         if let Some(persona) = persona.filter(|_| !week.is_piece) {
             week.notes = unread_notes(engine, persona).await?;
@@ -215,12 +232,20 @@ impl Planner {
         let in_use = photos::in_use(&self.posts, &self.history, self.around, &Vec::from_iter(places));
         let usable = photos::usable(&self.call, &self.website, in_use).await?;
         week.photos = photos::numbered(&usable);
-        let offered = photos::offered(&usable, &week.photos, &crate::photo_groups::set_aside(&self.call).await?);
-        Ok(Gathered { week, offered })
+        let set_aside = crate::photo_groups::set_aside(&self.call).await?;
+        let offered = photos::offered(&usable, &week.photos, &set_aside);
+        let resting = photos::resting(&usable, &week.photos, &set_aside);
+        Ok(Gathered { week, offered, resting })
     }
 
     /// The facts and the news, then the ideas and whatever else the rules would consider, and the holidays from `first` on.
-    async fn sources(&self, candidates: Vec<Candidate>, today: Date, first: Date) -> Result<Vec<Source>, ApiError> {
+    async fn sources(
+        &self,
+        candidates: Vec<Candidate>,
+        today: Date,
+        first: Date,
+        last: Option<&Place>,
+    ) -> Result<Vec<Source>, ApiError> {
         let (engine, mut sources) = (&*self.call.engine, Vec::new());
         if let Some(persona) = self.call.persona() {
             let mut facts = engine_assistant::facts::stored(engine, persona).await?;
@@ -256,7 +281,7 @@ impl Planner {
                 &self.call,
                 persona,
                 first,
-                first.saturating_add(7.days()),
+                first.saturating_add(7.days()).max(last.map_or(first, |last| last.slot.day())),
                 &self.language,
             )
             .await?;

@@ -129,7 +129,8 @@ impl Receiver<'_> {
         wanted: usize,
     ) -> Result<Ending, ApiError> {
         let progress = self.drafting.progress;
-        progress.report(|run| (run.step, run.total) = (Some(PlanStep::Writing), count(wanted)));
+        progress
+            .report(|run| (run.step, run.total) = (Some(PlanStep::Writing), run.total.max(run.done + count(wanted))));
         let first = self.receive(conversation.arriving(), conversation.first_answer(sheet), Round::Whole).await?;
         match first {
             Ok(Some(_)) => {}
@@ -224,6 +225,7 @@ impl Receiver<'_> {
         if let Some(asked) = &mut self.answer.asked {
             asked.round = round;
         }
+        let before = self.drafted();
         let latest = import_answer(call, persona, accounts, &mut self.answer, None).await?;
         let all = &mut self.result;
         add_new(&mut all.added, latest.added);
@@ -232,7 +234,7 @@ impl Receiver<'_> {
         all.undo.splice(0..0, latest.undo);
         all.follow_up = latest.follow_up;
         all.missing = latest.missing;
-        progress.report(|run| run.done = count(self.drafted()).min(run.total));
+        progress.report(|run| run.done = (run.done + count(self.drafted().saturating_sub(before))).min(run.total));
         Ok(())
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 use std::ops::Range;
 
+use assistant::week::Week;
 use contract::ApiError;
 use contract::models::ModelFault;
 use contract::week_plan::{DraftWeek, DraftedBy, PlanStep, Shortfall, Topic, WeekDrafted};
@@ -20,22 +21,23 @@ use tokio::sync::Mutex;
 
 use super::capable::{Drafting, Ending, count};
 use super::news_import::unread_notes;
+use super::period::{Batch, Period};
 use super::runs::Run;
-use super::slots::{Place, Slot};
+use super::slots::Slot;
 use super::stored::{self, Entry};
-use super::{DAY_S, Planner, brief, check_accounts, last_look, own, persona_of, proposal, slots};
+use super::{DAY_S, Planner, brief, check_accounts, last_look, own, persona_of, proposal};
 
 #[handler]
 async fn draft_week(call: &Call, command: DraftWeek) -> Result<WeekDrafted, ApiError> {
     let (engine, persona) = (&*call.engine, persona_of(call, command.persona).await?);
     let call = &call.for_persona(Some(persona)).await?;
     check_accounts(call, &command.accounts)?;
-    let week = slots::week(engine, command.from)?;
+    let mut period = Period::new(engine, command.from, command.weeks)?;
     let run = Run::of(engine, persona);
     let cancellation = run.cancellation();
     let _one_at_a_time = run.planning.lock().await;
     let progress = run.start(engine, persona);
-    progress.report(|progress| progress.from = command.from);
+    progress.report(|progress| (progress.from, progress.weeks) = (command.from, command.weeks));
     own::give_accounts(call, persona).await?;
     let accounts = &command.accounts;
     let drafting = Drafting { call, persona, accounts, progress: &progress, cancellation: &cancellation };
@@ -43,7 +45,7 @@ async fn draft_week(call: &Call, command: DraftWeek) -> Result<WeekDrafted, ApiE
     let mut model = None;
     let ending = match command.by {
         Some(DraftedBy::Rules) => Ending::Incapable,
-        _ => drafting.plan(&command, &week, &mut model, &mut result).await.unwrap_or_else(Ending::Stopped),
+        _ => drafting.plan(&command, &mut period, &mut model, &mut result).await.unwrap_or_else(Ending::Stopped),
     };
     let needs_writer = command.by == Some(DraftedBy::Writer);
     let is_hosted = model.as_ref().is_some_and(|model| !model.local);
@@ -58,7 +60,7 @@ async fn draft_week(call: &Call, command: DraftWeek) -> Result<WeekDrafted, ApiE
     };
     if needs_rules && !command.write_only {
         let _choosing = run.choosing.lock().await;
-        let (added, shortfall) = drafting.fill(&week).await?;
+        let (added, shortfall) = drafting.fill(&period.days).await?;
         result.added = stored::by_time(engine, persona, &[result.added, added].concat()).await?;
         result.shortfall = shortfall;
     }
@@ -88,16 +90,17 @@ impl Drafting<'_> {
         self.cancellation.run(Box::pin(job.run(opening))).await
     }
 
-    /// Has a capable model plan the free slots and those of unwritten drafts. It leaves `model` open.
+    /// Has a capable model plan the free slots and those of unwritten drafts, a week at a time. It leaves `model` open, and in
+    /// `rest` the weeks that it didn't finish.
     #[boxed::boxed]
     async fn plan(
         &self,
         command: &DraftWeek,
-        days: &Range<Timestamp>,
+        rest: &mut Period,
         model: &mut Option<Model>,
         result: &mut WeekDrafted,
     ) -> Result<Ending, ApiError> {
-        let (engine, persona) = (&*self.call.engine, Some(self.persona));
+        let engine = &*self.call.engine;
         let job = Job::begin(engine, None)?;
         if !has_capable_model(engine).await? {
             // the rules make drafts for it only if it is there to reword them
@@ -106,27 +109,66 @@ impl Drafting<'_> {
             }
             return Ok(Ending::Incapable);
         }
-        let planner = Planner::new(self.call, persona, self.accounts, days.start).await?;
-        let candidates = planner.candidates(planner.first_day()).await?;
-        let days = if command.write_only { engine.now()..plus(engine.now(), 21 * DAY_S) } else { days.clone() };
-        let mut places = planner.places(&days, &candidates, Entry::is_unwritten).await?;
-        places.retain(|place| place.entry.is_some() || !command.write_only);
-        places.truncate(brief::SLOTS_MAX);
-        // notes are read even if the week is full
-        if places.is_empty() && (command.write_only || unread_notes(engine, self.persona).await?.is_empty()) {
-            return Ok(Ending::Incapable);
+        if command.write_only {
+            let end = rest.days.end.max(plus(engine.now(), 21 * DAY_S));
+            *rest = Period { days: rest.days.start..end, span: None };
         }
-        let week = planner.week(&places, candidates).await?.for_writer();
-        let model = model.insert(self.open_model(&job).await?);
-        let (stored, ending) = self.ask_for_plan(model, week, days.clone(), &places).await?;
-        result.written = count(stored.added.len());
-        result.notes = stored.notes;
-        result.added = stored.added;
-        result.added.retain(|post| planner.history.iter().all(|entry| entry.post.id != *post));
-        if matches!(ending, Ending::Planned) && result.written < count(places.len()) {
-            let free = Planner::new(self.call, persona, self.accounts, days.start).await?.free_slots(&days).await?;
-            let is_free = |place: &Place| free.iter().any(|slot| slot.at == place.slot.at);
-            result.shortfall = places.iter().any(is_free).then_some(Shortfall::NoTopics);
+        loop {
+            let mut planner = Planner::new(self.call, Some(self.persona), self.accounts, rest.days.start).await?;
+            let candidates = planner.candidates(planner.first_day()).await?;
+            if command.write_only {
+                rest.days.start = engine.now();
+            }
+            let mut places = planner.places(&rest.days, &candidates, Entry::is_unwritten).await?;
+            places.retain(|place| place.entry.is_some() || !command.write_only);
+            let batch = rest.batch(engine, places, brief::SLOTS_MAX);
+            if batch.places.is_empty() && model.is_some() {
+                return Ok(Ending::Planned);
+            }
+            // notes are read even if the week is full
+            if batch.places.is_empty() && (command.write_only || unread_notes(engine, self.persona).await?.is_empty()) {
+                return Ok(Ending::Incapable);
+            }
+            let week = planner.week_for(&batch, candidates).await?;
+            let model = match model {
+                Some(open) => open,
+                None => model.insert(self.open_model(&job).await?),
+            };
+            let ending = self.write_batch(model, week, &planner, &batch, result).await?;
+            match batch.period.following(engine) {
+                Some(following) if matches!(ending, Ending::Planned) => *rest = following,
+                _ => return Ok(ending),
+            }
+        }
+    }
+
+    /// `before` is the planner that the batch is from.
+    #[boxed::boxed]
+    async fn write_batch(
+        &self,
+        model: &Model,
+        week: Week,
+        before: &Planner,
+        batch: &Batch,
+        result: &mut WeekDrafted,
+    ) -> Result<Ending, ApiError> {
+        let Batch { period: Period { days, span }, places, .. } = batch;
+        if let Some(span) = span {
+            let left = count(batch.count());
+            self.progress.report(|run| (run.week, run.total) = (Some(span.week), run.total.max(run.done + left)));
+        }
+        let (stored, ending) = self.ask_for_plan(model, week, days.clone(), places).await?;
+        let written = stored.added.len();
+        result.written += count(written);
+        result.notes.extend(stored.notes);
+        let is_new = |post: &PostId| before.history.iter().all(|entry| entry.post.id != *post);
+        result.added.extend(stored.added.into_iter().filter(is_new));
+        if matches!(ending, Ending::Planned) && written < places.len() {
+            let after = Planner::new(self.call, Some(self.persona), self.accounts, days.start).await?;
+            let free = after.free_slots(days).await?;
+            if places.iter().any(|place| free.iter().any(|slot| slot.at == place.slot.at)) {
+                result.shortfall = Some(Shortfall::NoTopics);
+            }
         }
         Ok(ending)
     }
@@ -135,11 +177,16 @@ impl Drafting<'_> {
     #[boxed::boxed]
     async fn take_last_look(&self, model: Option<Model>) -> Result<(), ApiError> {
         let Some(model) = model else { return Ok(()) };
-        self.progress.report(|progress| progress.step = Some(PlanStep::LastLook));
-        match self.cancellation.run(last_look::ask(self.call, self.persona, &model)).await {
-            Ok(Some(answer)) => drop(last_look::import(self.call, self.persona, answer).await?),
-            Ok(None) => {}
-            Err(error) => tracing::warn!(code = ?error.code, "the plan had no last look"),
+        self.progress.report(|progress| (progress.step, progress.week) = (Some(PlanStep::LastLook), None));
+        for _ in 0..last_look::rounds(&self.call.engine, self.persona).await? {
+            match self.cancellation.run(last_look::ask(self.call, self.persona, &model)).await {
+                Ok(Some(answer)) => drop(last_look::import(self.call, self.persona, answer).await?),
+                Ok(None) => break,
+                Err(error) => {
+                    tracing::warn!(code = ?error.code, "the plan had no last look");
+                    break;
+                }
+            }
         }
         Ok(())
     }

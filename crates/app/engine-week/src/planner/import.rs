@@ -1,15 +1,21 @@
 //! `import_week_plan`: takes an answer through the five [`steps`], and says what to ask its writer next.
 
 use assistant::week::follow_up;
+use assistant::week::form::SHORT_SLOTS_MAX;
+use assistant::week::span::Span;
 use contract::ApiError;
-use contract::week_brief::{ImportWeekPlan, WeekImported};
+use contract::week_brief::{ImportWeekPlan, NextWeek, WeekImported};
 use domain::id::{AccountId, PersonaId};
 use engine_assistant::ai::bad_request;
 use engine_core::dispatch::{Call, handler};
+use jiff::civil::DateTime;
 
+use super::brief::SLOTS_MAX;
 use super::news_import::store_items;
+use super::period::Period;
 use super::runs::Run;
 use super::steps::{self, Answer, Assigned};
+use super::stored::Entry;
 use super::{Planner, changes, check_accounts, notes, persona_of, slots};
 
 #[handler]
@@ -94,7 +100,8 @@ pub(super) async fn import_answer(
     }
     result.notes.extend(checked.left_out.iter().map(|post| notes::left_out(engine, post)));
     result.notes.extend(answer.plan.superseded.iter().map(|post| notes::superseded(engine, post)));
-    result.follow_up = follow_up(answer.code().unwrap_or(&checked.week.code), &missing, &checked.returned());
+    let returned = checked.returned();
+    result.follow_up = follow_up(answer.code().unwrap_or(&checked.week.code), &missing, &returned);
     result.missing = (!missing.is_empty()).then_some(missing.len());
 
     let designed = steps::design(&planner, checked, answer, &mut result).await?;
@@ -106,9 +113,44 @@ pub(super) async fn import_answer(
     let week_start = slots::week(engine, answer.first_day).map_or(planner.around, |week| week.start);
     planner.make_reels(week_start, &for_reels).await;
 
+    if let Some(span) = week_to_go_on(answer) {
+        ask_for_next(call, accounts, span, &returned, &mut result).await?;
+    }
     if is_pasted && answer.plan.is_incomplete {
-        result.notes.push(notes::incomplete(engine, missing.len()));
+        result.notes.push(notes::incomplete(engine, result.missing.unwrap_or_default()));
     }
     result.left_over = std::mem::take(&mut answer.plan.left_over);
     Ok(result)
+}
+
+/// A whole answer settles its week, even if it leaves a slot out. So the plan always moves on, unless the answer was cut off or
+/// its request may have had no room for all of the week's slots.
+fn week_to_go_on(answer: &Answer) -> Option<Span> {
+    let span = answer.span()?;
+    let may_lack_posts = answer.plan.is_incomplete || answer.plan.posts.len() >= SHORT_SLOTS_MAX;
+    if may_lack_posts { Some(span) } else { span.following() }
+}
+
+/// Has the follow-up ask for the first week that lacks posts, from the current one of `span` on.
+#[boxed::boxed]
+async fn ask_for_next(
+    call: &Call,
+    accounts: &[AccountId],
+    span: Span,
+    returned: &[(DateTime, Vec<String>)],
+    result: &mut WeekImported,
+) -> Result<(), ApiError> {
+    let engine = &*call.engine;
+    let Some(rest) = Period::rest_of(engine, span) else { return Ok(()) };
+    let mut planner = Planner::new(call, call.persona(), accounts, rest.days.start).await?;
+    let candidates = planner.candidates(planner.first_day()).await?;
+    let places = planner.places(&rest.days, &candidates, Entry::is_unwritten).await?;
+    let batch = rest.batch(engine, places, SLOTS_MAX);
+    let Some(Span { first, weeks, week }) = batch.period.span.filter(|_| !batch.places.is_empty()) else {
+        return Ok(());
+    };
+    result.follow_up = Some(planner.week_for(&batch, candidates).await?.next_request(returned));
+    result.missing = Some(batch.places.len());
+    result.next = Some(NextWeek { from: first, weeks, week, missing: batch.count() });
+    Ok(())
 }

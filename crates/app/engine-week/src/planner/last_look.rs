@@ -17,6 +17,7 @@ use engine_assistant::facts::news::{CurrentNews, business_name};
 use engine_cards::Reworded;
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
+use engine_core::engine::Engine;
 use engine_core::errors::bad_field;
 
 use super::doubts::Doubts;
@@ -27,6 +28,8 @@ use super::{Planner, brief, persona_of, photos};
 
 /// Tokens of the answer about one draft, with room to spare.
 const DRAFT_TOKENS: u32 = 350;
+/// Of one request. Its sheet has no room for more first pictures.
+const DRAFTS_MAX: usize = 20;
 
 #[handler]
 async fn get_second_reading(call: &Call, command: GetSecondReading) -> Result<Option<String>, ApiError> {
@@ -97,11 +100,17 @@ pub(super) async fn ask(call: &Call, persona: PersonaId, model: &Model) -> Resul
     conversation.first_answer(sheet).await
 }
 
+/// How many requests the unread drafts take.
+pub(super) async fn rounds(engine: &Engine, persona: PersonaId) -> Result<usize, ApiError> {
+    let entries = stored::listed(engine, Some(persona)).await?;
+    Ok(entries.iter().filter(|entry| entry.is_unread()).count().div_ceil(DRAFTS_MAX))
+}
+
 /// `None` if every written draft has had a last look.
 async fn at_unread(call: &Call, persona: PersonaId) -> Result<Option<LastLook>, ApiError> {
     let mut entries = stored::listed(&call.engine, Some(persona)).await?;
     entries.retain(Entry::is_unread);
-    entries.truncate(brief::SLOTS_MAX);
+    entries.truncate(DRAFTS_MAX);
     if entries.is_empty() {
         return Ok(None);
     }

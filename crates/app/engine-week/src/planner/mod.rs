@@ -30,6 +30,7 @@ mod news_notes;
 mod news_reminder;
 mod notes;
 mod own;
+mod period;
 mod photos;
 mod pictures;
 mod piece;
@@ -92,6 +93,8 @@ const REST_S: i64 = 21 * DAY_S;
 const HISTORY_S: i64 = 180 * DAY_S;
 /// Of a busy persona's posts, the nearest ones are compared.
 const POSTS_MAX: usize = 300;
+/// Four weeks, and a day on either side for the queues of other time zones.
+const AHEAD_S: i64 = 30 * DAY_S;
 const WEEK_S: i64 = 7 * DAY_S;
 
 /// Everything that is known about a persona for planning around one time.
@@ -166,8 +169,7 @@ impl Planner {
         let learned = lessons::learned(&call, &history, &language).await?.0;
         let lessons = learned.into_iter().map(|one| one.lesson).collect();
         let posts = posts_around(&call, around).await?;
-        let usable = photos::usable(&call, &website, photos::in_use(&posts, &history, around, &[])).await?;
-        let library = photos::for_rules(usable);
+        let library = photos::for_rules(&call, &website, photos::in_use(&posts, &history, around, &[])).await?;
         Ok(Self {
             call,
             around,
@@ -364,7 +366,7 @@ fn takes_planned_posts(account: &Account) -> bool {
 
 async fn posts_around(call: &Call, around: Timestamp) -> Result<Vec<Post>, ApiError> {
     let (store, filter) = (&call.engine.store, call.post_filter());
-    let rows = store.posts_between(plus(around, -REST_S), plus(around, 7 * DAY_S + REST_S), &filter).await;
+    let rows = store.posts_between(plus(around, -REST_S), plus(around, AHEAD_S), &filter).await;
     let mut rows = rows.map_err(storage)?;
     rows.sort_by_key(|row| row.due_at.map(|at| at.as_second().abs_diff(around.as_second())));
     let ids: Vec<_> = rows.iter().take(POSTS_MAX).map(|row| row.id).collect();

@@ -307,7 +307,7 @@ impl Planner {
                 continue;
             }
             let mut ids = entry.post.draft.images();
-            ids.extend(entry.own_photos().iter().map(|image| image.media));
+            ids.extend(stored::own_photos_of(&self.call.engine, entry).await?.iter().map(|image| image.media));
             let files = self.call.engine.store.media(&Vec::from_iter(ids)).await.map_err(storage)?;
             let mut shown =
                 files.iter().flat_map(|file| [Some(file.id), file.made_from.map(|made| made.media)]).flatten();

@@ -5,22 +5,28 @@ use std::collections::{BTreeMap, BTreeSet};
 use assistant::week::Photo;
 use contract::ApiError;
 use domain::document::brand::Brand;
-use domain::document::image_card::ImageCard;
 use domain::document::persona_brand::PersonaBrand;
 use domain::document::website::{Website, WebsitePhoto};
 use domain::id::MediaId;
+use domain::image_cards::Slide;
 use domain::job::plus;
 use domain::media::{Media, MediaType};
 use domain::post::Post;
 use engine_core::dispatch::Call;
+use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use engine_media::library::notes::described;
 use jiff::Timestamp;
+use jiff::civil::Date;
 
 use super::slots::Place;
 use super::stored::Entry;
 use super::{WEEK_S, reel};
 
+/// The cards' pictures and the Reels' covers. A year has hundreds of these documents, so none is loaded.
+const DRAWN: &str = "SELECT picture.value ->> '$.media' FROM document, json_each(document.data, '$.body.pictures') AS picture \
+    WHERE document.type = 'image_card' AND document.deleted = 0 \
+    UNION ALL SELECT data ->> '$.body.cover' FROM document WHERE type = 'reel' AND deleted = 0";
 /// After this, a photo may be posted again.
 const REST_S: i64 = 2 * WEEK_S;
 /// The newest are looked at.
@@ -31,22 +37,62 @@ const SHORT_SIDE_MIN: u32 = 200;
 /// The longer side of a thin strip is more than so many tenths of its shorter one.
 const STRIP_TENTHS: u32 = 35;
 /// What a contact sheet holds.
-const OFFERED_MAX: usize = 24;
+pub(super) const OFFERED_MAX: usize = 24;
 /// So many of the owner's undescribed photos come before all others, which leaves room for each page of the website.
 const UNDESCRIBED_FIRST: usize = 14;
 
-/// The files that the posts and the open drafts around a time show. A draft that is about to be `replaced` gives its photo back,
-/// unless it is the owner's.
-pub(super) fn in_use(posts: &[Post], history: &[Entry], around: Timestamp, replaced: &[&Place]) -> BTreeSet<MediaId> {
+/// The files that posts show, each with the time of the last one.
+pub(super) type InUse = BTreeMap<MediaId, Timestamp>;
+
+fn note_use(in_use: &mut InUse, file: MediaId, at: Timestamp) {
+    in_use.entry(file).and_modify(|last| *last = at.max(*last)).or_insert(at);
+}
+
+/// What the posts and the open drafts show that are too near to the week from `around` on, or to the `replaced` places. A draft
+/// that is about to be replaced gives its photo back, unless it is the owner's.
+pub(super) fn in_use(posts: &[Post], history: &[Entry], around: Timestamp, replaced: &[&Place]) -> InUse {
     let is_replaced = |entry: &Entry| {
         let mut drafts = replaced.iter().filter_map(|place| place.entry.as_ref());
         entry.own_photos().is_empty() && drafts.any(|one| one.post.id == entry.post.id)
     };
-    let since = plus(around, -REST_S);
-    let posts = posts.iter().filter(|post| post.schedule.as_ref().is_none_or(|time| time.at >= since));
-    let open = history.iter().filter(|entry| entry.is_open() && entry.time.at >= since);
-    let staying = open.filter(|entry| !is_replaced(entry)).map(|entry| &entry.post);
-    posts.chain(staying).flat_map(|post| post.draft.images()).collect()
+    let last = replaced.iter().map(|place| place.slot.at).fold(plus(around, WEEK_S), Ord::max);
+    let near = plus(around, -REST_S)..plus(last, REST_S);
+    let posts = posts.iter().map(|post| (post, post.schedule.as_ref().map_or(around, |time| time.at)));
+    let open = history.iter().filter(|entry| entry.is_open() && !is_replaced(entry));
+    let mut in_use = InUse::new();
+    for (post, at) in posts.chain(open.map(|entry| (&entry.post, entry.time.at))).filter(|(_, at)| near.contains(at)) {
+        for file in post.draft.images() {
+            note_use(&mut in_use, file, at);
+        }
+    }
+    in_use
+}
+
+/// Adds what its copies, cards and Reels were made from.
+#[boxed::boxed]
+async fn with_originals(engine: &Engine, shown: InUse) -> Result<InUse, ApiError> {
+    let ids = Vec::from_iter(shown.keys().copied());
+    let mut in_use = shown.clone();
+    let mut add = |file: MediaId, originals: Vec<MediaId>| {
+        let Some(at) = shown.get(&file) else { return };
+        for original in originals {
+            note_use(&mut in_use, original, *at);
+        }
+    };
+    for file in engine.store.media(&ids).await.map_err(storage)? {
+        add(file.id, Vec::from_iter(file.made_from.map(|made| made.media)));
+    }
+    for card in engine.cards_with(&ids).await? {
+        for picture in &card.text.pictures {
+            add(picture.media, card.text.slides.iter().flat_map(Slide::photos).collect());
+        }
+    }
+    for reel in reel::with_files(engine, &ids).await? {
+        if let Some(video) = reel.video {
+            add(video, Vec::from_iter(reel.script.sources()));
+        }
+    }
+    Ok(in_use)
 }
 
 #[derive(Debug)]
@@ -54,8 +100,8 @@ pub(super) struct Usable {
     pub file: Media,
     /// Where the persona's website shows it.
     found: Option<WebsitePhoto>,
-    /// No post of these weeks shows it, a copy of it or a card with it.
-    pub is_free: bool,
+    /// Set if a post of these weeks shows it, a copy of it or a card with it.
+    free_from: Option<Date>,
 }
 
 impl Usable {
@@ -71,6 +117,7 @@ impl Usable {
 
     fn numbered(&self) -> Photo {
         let mut photo = Photo::new(self.file.id, self.file.alt.clone());
+        photo.free_from = self.free_from;
         if let Some(found) = &self.found {
             photo.page.clone_from(&found.page);
             photo.context.clone_from(&found.context);
@@ -80,39 +127,37 @@ impl Usable {
 }
 
 /// The persona's photos, the least used first.
+pub(super) async fn usable(call: &Call, website: &Website, in_use: InUse) -> Result<Vec<Usable>, ApiError> {
+    usable_among(call, call.engine.store.library().await.map_err(storage)?, website, in_use).await
+}
+
+/// `files` are the newest first.
 #[boxed::boxed]
-pub(super) async fn usable(
+async fn usable_among(
     call: &Call,
+    mut files: Vec<Media>,
     website: &Website,
-    mut in_use: BTreeSet<MediaId>,
+    in_use: InUse,
 ) -> Result<Vec<Usable>, ApiError> {
     let engine = &*call.engine;
-    let files = engine.store.library().await.map_err(storage)?;
-    let mut files = described(engine, call.persona(), files).await?;
-    let copied = files.iter().filter(|file| in_use.contains(&file.id)).filter_map(|file| file.made_from);
-    let mut originals: Vec<MediaId> = copied.map(|made| made.media).collect();
-    let cards = engine.cards_with(&Vec::from_iter(in_use.iter().copied())).await?;
-    let is_shown = |card: &&ImageCard| card.pictures.iter().any(|picture| in_use.contains(&picture.media));
-    let shown = cards.iter().map(|card| &card.text).filter(is_shown);
-    originals.extend(shown.flat_map(|card| &card.slides).flat_map(domain::image_cards::Slide::photos));
-    let reels = reel::with_files(engine, &Vec::from_iter(files.iter().map(|file| file.id))).await?;
-    let played = reels.iter().filter(|reel| reel.video.is_some_and(|video| in_use.contains(&video)));
-    originals.extend(played.flat_map(|reel| reel.script.sources()));
-    in_use.extend(originals);
-    files.retain(|file| reels.iter().all(|reel| reel.cover != Some(file.id)));
-    let mut logos: Vec<_> = engine.documents::<PersonaBrand>().await?.iter().map(|brand| brand.text.logo).collect();
-    logos.extend(engine.documents::<Brand>().await?.iter().map(|brand| brand.text.logo));
-    files.retain(|file| call.shows(None, &file.owners) && is_photo(file) && !logos.contains(&Some(file.id)));
-    files.truncate(4 * PHOTOS_MAX);
-    let cards = engine.cards_with(&Vec::from_iter(files.iter().map(|file| file.id))).await?;
-    let drawn: BTreeSet<MediaId> = cards.iter().flat_map(|one| &one.text.pictures).map(|one| one.media).collect();
-    files.retain(|file| !drawn.contains(&file.id));
+    files.retain(|file| call.shows(None, &file.owners) && is_photo(file));
+    if files.is_empty() {
+        return Ok(Vec::new());
+    }
+    let rows = engine.store.bulk_query(DRAWN, Vec::new()).await.map_err(storage)?;
+    let mut others: BTreeSet<MediaId> = rows.iter().filter_map(|row| row.get::<String>(0).ok()?.parse().ok()).collect();
+    others.extend(engine.documents::<PersonaBrand>().await?.iter().filter_map(|brand| brand.text.logo));
+    others.extend(engine.documents::<Brand>().await?.iter().filter_map(|brand| brand.text.logo));
+    files.retain(|file| !others.contains(&file.id));
     files.truncate(PHOTOS_MAX);
+    let mut files = described(engine, call.persona(), files).await?;
     let uses = engine.store.media_uses().await.map_err(storage)?;
-    files.sort_by_key(|file| uses.get(&file.id).copied());
+    files.sort_by_cached_key(|file| uses.get(&file.id).copied());
+    let in_use = with_originals(engine, in_use).await?;
+    let zone = engine.time_zone();
     let usable = |file: Media| Usable {
         found: website.photos.iter().find(|photo| photo.media == file.id).cloned(),
-        is_free: !in_use.contains(&file.id),
+        free_from: in_use.get(&file.id).map(|at| zone.to_datetime(plus(*at, REST_S)).date()),
         file,
     };
     Ok(files.into_iter().map(usable).collect())
@@ -128,8 +173,14 @@ fn is_photo(file: &Media) -> bool {
 }
 
 /// What a passage's photo is chosen from: the website's free photos.
-pub(super) fn for_rules(usable: Vec<Usable>) -> Vec<WebsitePhoto> {
-    usable.into_iter().filter(|one| one.is_free).filter_map(|one| one.found).collect()
+#[boxed::boxed]
+pub(super) async fn for_rules(call: &Call, website: &Website, in_use: InUse) -> Result<Vec<WebsitePhoto>, ApiError> {
+    let ids = BTreeSet::from_iter(website.photos.iter().map(|photo| photo.media));
+    let mut files = call.engine.store.media(&Vec::from_iter(ids)).await.map_err(storage)?;
+    files.retain(|file| !file.deleted);
+    files.sort_by_key(|file| std::cmp::Reverse(file.created_at));
+    let usable = usable_among(call, files, website, in_use).await?;
+    Ok(usable.into_iter().filter(|one| one.free_from.is_none()).filter_map(|one| one.found).collect())
 }
 
 /// All photos with their numbers. Of two with one number, the older one keeps it.
@@ -143,14 +194,31 @@ pub(super) fn numbered(usable: &[Usable]) -> Vec<Photo> {
     all.into_values().collect()
 }
 
+fn suitable<'a>(
+    usable: &'a [Usable],
+    numbered: &'a [Photo],
+    set_aside: &'a BTreeSet<MediaId>,
+) -> impl Iterator<Item = (&'a Usable, &'a Photo)> {
+    let by_file = BTreeMap::from_iter(numbered.iter().map(|photo| (photo.media, photo)));
+    let good = usable.iter().filter(|one| !one.is_strip() && !set_aside.contains(&one.file.id));
+    good.filter_map(move |one| Some((one, *by_file.get(&one.file.id)?)))
+}
+
+/// Those of the `numbered` photos that would be [`offered`] if they had rested, the longest rested first.
+pub(super) fn resting(usable: &[Usable], numbered: &[Photo], set_aside: &BTreeSet<MediaId>) -> Vec<Photo> {
+    let photos = suitable(usable, numbered, set_aside).map(|(_, photo)| photo);
+    let mut resting = Vec::from_iter(photos.filter(|photo| photo.free_from.is_some()).cloned());
+    resting.sort_by_key(|photo| (photo.free_from, photo.number));
+    resting
+}
+
 /// Those of the `numbered` photos that a writer is offered: the owner's undescribed ones, and then one from each page in turn.
 /// The owner's other photos count as one more page.
 pub(super) fn offered(usable: &[Usable], numbered: &[Photo], set_aside: &BTreeSet<MediaId>) -> Vec<Photo> {
     let mut first = Vec::new();
     let mut in_turn = Vec::new();
     let mut turns: BTreeMap<&str, usize> = BTreeMap::new();
-    for one in usable.iter().filter(|one| one.is_free && !one.is_strip() && !set_aside.contains(&one.file.id)) {
-        let Some(photo) = numbered.iter().find(|photo| photo.media == one.file.id) else { continue };
+    for (one, photo) in suitable(usable, numbered, set_aside).filter(|(one, _)| one.free_from.is_none()) {
         if one.is_undescribed() && first.len() < UNDESCRIBED_FIRST {
             first.push(photo);
         } else {

@@ -8,8 +8,9 @@ use contract::reels::ReelProblem;
 use contract::week_plan::{NotScheduled, PlanProblem, PlannedDraftsScheduled, SchedulePlannedDrafts, SeenDraft};
 use contract::week_schedule::{GetWeekSchedule, HeldDraft, Hold, UnconfirmedPost, WeekSchedule};
 use domain::clearance::Obstacle;
+use domain::id::PersonaId;
 use domain::job::plus;
-use domain::mutation::PostsChange;
+use domain::mutation::{PostsChange, When};
 use domain::network::Network;
 use domain::post::{Post, PostStatus};
 use domain::{Key, Mutation, Reject};
@@ -17,6 +18,7 @@ use engine_assistant::ai::bad_request;
 use engine_core::dispatch::{Call, handler};
 use engine_core::errors::storage;
 use engine_delivery::clearance::obstacles;
+use engine_delivery::publisher::remote_scheduling::Survey;
 use engine_planning::posts::many::refusal;
 use engine_planning::posts::policies::review_needed;
 use store::PostFilter;
@@ -83,10 +85,14 @@ async fn get_week_schedule(call: &Call, command: GetWeekSchedule) -> Result<Week
     let mut week = WeekSchedule::default();
     let mut ready = Vec::new();
     let mut scheduled = Vec::new();
+    let mut held = Vec::new();
     for mut entry in stored::recent(engine, Some(persona)).await? {
         if entry.is_open() {
             match obstacle(call, &entry, &ready).await? {
-                Some((hold, why)) => week.held.push(HeldDraft { post: entry.post.id, hold, why }),
+                Some((hold, why)) => {
+                    week.held.push(HeldDraft { post: entry.post.id, hold, why });
+                    held.push(entry);
+                }
                 None => ready.push(entry),
             }
         } else if let Some(time) = entry.post.schedule.clone().filter(|time| time.at > engine.now())
@@ -106,7 +112,23 @@ async fn get_week_schedule(call: &Call, command: GetWeekSchedule) -> Result<Week
     scheduled.sort_by_key(|entry| (entry.time.at, entry.post.id));
     week.ready = ready.iter().map(|entry| entry.post.id).collect();
     week.scheduled = views(engine, &scheduled).await?;
+    if command.weeks.is_some() {
+        week.missing = missing(call, persona, &command).await?;
+        let coming = ready.iter().chain(&held).chain(&scheduled).filter(|entry| entry.time.at > engine.now());
+        let posts = Vec::from_iter(coming.map(|entry| (&entry.post, entry.time.at)));
+        week.needs_sendoff = Survey::take(engine).await?.needs_sendoff(&posts).await?;
+    }
     Ok(week)
+}
+
+/// Weeks that can't be planned, such as those that are over, miss nothing.
+#[boxed::boxed]
+async fn missing(call: &Call, persona: PersonaId, command: &GetWeekSchedule) -> Result<Vec<When>, ApiError> {
+    period::span(&call.engine, command.from, command.weeks)?;
+    let Ok(Period { days, .. }) = Period::new(&call.engine, command.from, command.weeks) else { return Ok(Vec::new()) };
+    let planner = Planner::new(call, Some(persona), &[], days.start).await?;
+    let places = planner.places(&days, &planner.ideas().await?, Entry::is_unwritten).await?;
+    Ok(places.into_iter().map(|place| place.slot.when).collect())
 }
 
 /// A merge is settled in the editor first.

@@ -28,7 +28,7 @@ use super::{DAY_S, Planner, WEEK_S};
 
 /// A nearer slot would pass before its draft is written and read.
 const LEAD_S: i64 = 30 * 60;
-/// Four posts a day. Planning again fills the rest.
+/// Of a week: four posts a day. Planning again fills the rest.
 const SLOTS_MAX: usize = 28;
 /// Without a queue, and until the figures show a better one.
 const USUAL_TIME: Time = time(10, 0, 0, 0);
@@ -106,11 +106,19 @@ impl Slot {
 pub(super) fn week(engine: &Engine, from: Option<Date>) -> Result<Range<Timestamp>, ApiError> {
     let earliest = plus(engine.now(), LEAD_S);
     let Some(from) = from else { return Ok(earliest..plus(earliest, 7 * DAY_S)) };
+    bounded(engine, from, from.saturating_add(7.days()))
+}
+
+/// As [`between`], for days that the caller chose.
+pub(super) fn bounded(engine: &Engine, first: Date, end: Date) -> Result<Range<Timestamp>, ApiError> {
+    let days = between(engine, first, end).filter(|days| days.start <= plus(engine.now(), LEAD_S + 366 * DAY_S));
+    days.ok_or_else(|| bad_request("Choose a week that isn’t over, and is at most a year ahead."))
+}
+
+/// What is left of the days from `first` until before `end`.
+pub(super) fn between(engine: &Engine, first: Date, end: Date) -> Option<Range<Timestamp>> {
     let start_of = |day: Date| day.to_zoned_datetime(engine.time_zone()).ok().map(|start| start.timestamp());
-    match start_of(from).zip(start_of(from.saturating_add(7.days()))) {
-        Some((start, end)) if end > earliest && start <= plus(earliest, 366 * DAY_S) => Ok(start.max(earliest)..end),
-        _ => Err(bad_request("Choose a week that isn’t over, and is at most a year ahead.")),
-    }
+    Some(start_of(first)?.max(plus(engine.now(), LEAD_S))..start_of(end)?).filter(|days| !days.is_empty())
 }
 
 impl Planner {
@@ -133,7 +141,8 @@ impl Planner {
             self.within_limits(self.unlimited_slots(&(start..plus(week.end, 2 * WEEK_S))).await?)
         };
         slots.retain(|slot| week.contains(&slot.at));
-        slots.truncate(SLOTS_MAX);
+        let weeks = (week.end.as_second() - week.start.as_second() + DAY_S) / WEEK_S;
+        slots.truncate(SLOTS_MAX * usize::try_from(weeks).unwrap_or_default().max(1));
         Ok(slots)
     }
 

@@ -228,7 +228,7 @@ impl Planner {
     }
 
     /// Those without a post, the ones furthest along the board first. A dated one is only for its day.
-    async fn ideas(&self) -> Result<Vec<Candidate>, ApiError> {
+    pub(super) async fn ideas(&self) -> Result<Vec<Candidate>, ApiError> {
         let t = self.call.engine.texts().week_plan;
         let dated = self.call.run(ListDatedIdeas { from: None, to: None }).await?;
         let since = plus(self.around, -DISCARDED_REST_S);

@@ -197,7 +197,7 @@ impl Entry {
         Some(topic)
     }
 
-    /// The photos that belong to its [own words](Self::own_words).
+    /// The photos that belong to its [own words](Self::own_words), until it is published.
     pub(super) fn own_photos(&self) -> &[Image] {
         &self.own_photos
     }
@@ -277,9 +277,12 @@ async fn is_renamed(engine: &Engine, entry: &Entry) -> Result<bool, ApiError> {
     Ok(has_own_label || draft.title != topic.source.title)
 }
 
-/// Its images, with each card's photo in its place.
+/// Its images, with each card's photo in its place, if the owner handed them in.
 #[boxed::boxed]
-async fn photos_of(engine: &Engine, entry: &Entry) -> Result<Vec<Image>, ApiError> {
+pub(super) async fn own_photos_of(engine: &Engine, entry: &Entry) -> Result<Vec<Image>, ApiError> {
+    if !entry.proposal.topic.is_own() || entry.proposal.picture != Some(PictureKind::Photo) {
+        return Ok(Vec::new());
+    }
     let mut images = entry.images().to_vec();
     let files = BTreeSet::from_iter(images.iter().map(|image| image.media));
     for found in engine_cards::cards_shown_by(engine, &files).await? {
@@ -311,8 +314,9 @@ async fn with_posts(engine: &Engine, documents: Vec<Typed<PlannedDraft>>) -> Res
     for entry in &mut entries {
         let shown = entry.post.draft.images();
         entry.reel = reels.iter().find(|reel| reel.video.is_some_and(|video| shown.contains(&video))).cloned();
-        if entry.proposal.topic.is_own() && entry.proposal.picture == Some(PictureKind::Photo) {
-            entry.own_photos = photos_of(engine, entry).await?;
+        // each look-up reads through all cards
+        if entry.post.status != PostStatus::Published {
+            entry.own_photos = own_photos_of(engine, entry).await?;
         }
         if entry.is_story() {
             let link = engine.document::<PostStory>(PostStory::id_of(entry.post.id)).await?;

@@ -47,11 +47,11 @@ impl Shares {
     }
 }
 
-fn slot(local: DateTime) -> String {
+pub(super) fn slot(local: DateTime) -> String {
     local.strftime("%Y-%m-%d %H:%M").to_string()
 }
 
-fn list(lines: impl Iterator<Item = String>) -> String {
+pub(super) fn list(lines: impl Iterator<Item = String>) -> String {
     lines.map(|line| format!("- {line}")).collect::<Vec<_>>().join("\n")
 }
 
@@ -89,7 +89,7 @@ impl Week {
             ("Rules", self.rules()),
             ("Formats", formats::guide(self.form)),
             ("Your answer", self.answer_shape(r#""slot": "YYYY-MM-DD HH:MM""#)),
-            ("Slots", self.slot_list()),
+            ("Slots", self.slots_and_outlook()),
             ("The business", self.business()),
         ];
         let body: String = sections.iter().map(|(heading, text)| section(heading, text)).collect();
@@ -157,7 +157,7 @@ impl Week {
         wording::without_links(&networks, site.map(|host| host.trim_start_matches("www.")))
     }
 
-    fn slot_list(&self) -> String {
+    pub(super) fn slot_list(&self) -> String {
         list(self.slots.iter().map(|one| {
             let about = one.source.map(|at| format!(", about S{}", at + 1)).unwrap_or_default();
             let photos =
@@ -195,6 +195,7 @@ impl Week {
             let has_alt = !photo.alt.trim().is_empty();
             let shows_context = !photo.context.is_empty() && (self.form == Form::Full || !has_alt);
             let details = [
+                photo.free_from.map(|day| format!("only from {day}")),
                 page.map(|at| format!("on S{}", at + 1)),
                 photo.page.is_empty().then(|| "the owner's own".to_owned()),
                 (!photo.shown_in.is_empty()).then(|| format!("in the post \"{}\"", shortened(&photo.shown_in, most))),
@@ -282,16 +283,26 @@ impl Week {
     }
 }
 
+const CORRECTION_RULE: &str = "A post counts as inventing whatever isn't in its `support`, isn't copied exactly, or is over by its \
+    day. Quote the source's words for it, or leave it out. A post that is too close to another needs a new topic.";
+
+fn failures(failed: &[(DateTime, Vec<String>)]) -> impl Iterator<Item = String> {
+    failed.iter().map(|(local, reasons)| format!("{}: {}", slot(*local), reasons.join(" ")))
+}
+
+/// Empty if no post has `failed`.
+pub(super) fn corrections(failed: &[(DateTime, Vec<String>)]) -> String {
+    if failed.is_empty() { String::new() } else { format!("{}\n\n{CORRECTION_RULE}", list(failures(failed))) }
+}
+
 /// Asks the writer for the posts that are `missing`, and for those that failed a check. `None` if there are neither.
 pub fn follow_up(code: &str, missing: &[DateTime], failed: &[(DateTime, Vec<String>)]) -> Option<String> {
     let missing = missing.iter().map(|local| format!("{}: this post is missing.", slot(*local)));
-    let failed = failed.iter().map(|(local, reasons)| format!("{}: {}", slot(*local), reasons.join(" ")));
-    let lines = list(missing.chain(failed));
+    let lines = list(missing.chain(failures(failed)));
     (!lines.is_empty()).then(|| {
         format!(
             "Software has checked your plan against the material. Please write these posts, and only these:\n\n{lines}\n\n\
-             A post counts as inventing whatever isn't in its `support`, isn't copied exactly, or is over by its day. Quote the \
-             source's words for it, or leave it out. A post that is too close to another needs a new topic. Answer in the same JSON shape, with \"plan\": \"{code}\"."
+             {CORRECTION_RULE} Answer in the same JSON shape, with \"plan\": \"{code}\"."
         )
     })
 }

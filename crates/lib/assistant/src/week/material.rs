@@ -242,7 +242,7 @@ impl Week {
         }
         let names_it = |(_, posted): &(_, Topic)| posted.source.text.contains(&source.topic.source.title);
         let is_spent = source.is_holiday && self.posted.iter().any(names_it);
-        self.is_set(at) || !(is_spent || source.topic.is_own())
+        self.is_set(at) || !(is_spent || self.is_for_later(source) || source.topic.is_own())
     }
 
     /// The first words of each recent topic's longest quotation.

@@ -33,6 +33,7 @@ pub mod recheck;
 mod repeats;
 mod shots;
 mod slot;
+pub mod span;
 pub mod story;
 mod support;
 mod wording;
@@ -96,6 +97,9 @@ pub struct Week {
     form: form::Form,
     /// Set by [`looks::ask_for`].
     reels: looks::Reels,
+    /// Set by [`span::ask_for`], with the slots of its later weeks.
+    span: Option<span::Span>,
+    later: Vec<Slot>,
 }
 
 impl Week {
@@ -125,6 +129,8 @@ impl Week {
             feedback: feedback::Feedback::default(),
             form: form::Form::Full,
             reels: looks::Reels::None,
+            span: None,
+            later: Vec::new(),
         }
     }
 
@@ -191,6 +197,8 @@ pub struct Photo {
     pub page: String,
     /// The title of the planned post that shows it. May be empty.
     pub shown_in: String,
+    /// Set while it rests after a post.
+    pub free_from: Option<Date>,
 }
 
 impl Photo {
@@ -198,7 +206,15 @@ impl Photo {
     pub fn new(media: MediaId, alt: String) -> Self {
         let hash = media.to_string().bytes().fold(0_u32, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()));
         let number = 1_000 + hash % 9_000;
-        Self { media, number, alt, context: String::new(), page: String::new(), shown_in: String::new() }
+        Self {
+            media,
+            number,
+            alt,
+            context: String::new(),
+            page: String::new(),
+            shown_in: String::new(),
+            free_from: None,
+        }
     }
 }
 

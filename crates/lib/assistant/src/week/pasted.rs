@@ -114,6 +114,7 @@ pub fn read_near(pasted: &str, today: Option<Date>) -> Result<(Plan, Option<Plan
     plan.is_incomplete = is_open || is_damaged;
     plan.quote_named_items();
     plan.add_headlines();
+    let weeks = code.as_ref().and_then(|code| code.span).map_or(1, |span| usize::from(span.weeks));
     match plan.posts.len() {
         0 if !plan.items.is_empty() || !plan.rewrites.is_empty() || !plan.ideas.is_empty() => {
             Ok((Plan { left_over: left_over.into_lines(), ..plan }, code))
@@ -122,7 +123,7 @@ pub fn read_near(pasted: &str, today: Option<Date>) -> Result<(Plan, Option<Plan
         0 if text.contains(HEADING.trim_start_matches("# ")) => Err(Unreadable::IsBrief),
         0 if is_open => Err(Unreadable::CutOff),
         0 => Err(Unreadable::NoPlan),
-        1..=POSTS_MAX => Ok((Plan { left_over: left_over.into_lines(), ..plan }, code)),
+        count if count <= weeks * POSTS_MAX => Ok((Plan { left_over: left_over.into_lines(), ..plan }, code)),
         _ => Err(Unreadable::TooLarge),
     }
 }

@@ -71,6 +71,16 @@ impl Delivery {
     }
 }
 
+/// On which an account's scheduler takes a post, whatever its time.
+pub(super) struct Terms {
+    /// How long before it is due, at least and at most.
+    pub min_s: i64,
+    pub max_s: i64,
+    pub lacks_bucket: bool,
+    /// With all of its options and files.
+    pub is_carried: bool,
+}
+
 /// Why a post isn't handed over now.
 #[derive(Debug)]
 pub enum Obstacle {
@@ -192,17 +202,11 @@ impl<'a> Survey<'a> {
 
     pub async fn obstacle(&self, one: &Delivery) -> Result<Option<Obstacle>, ApiError> {
         let Delivery { job, post, account, verdict, .. } = one;
-        let adapter = self.engine.built_in_adapter(account)?;
-        let (Some(scheduler), Some(content)) = (adapter.scheduler(), post.draft.sent_to(account)) else {
+        let Some(Terms { min_s, max_s, lacks_bucket, is_carried }) = self.terms(post, account).await? else {
             return Ok(Some(Obstacle::Unsupported));
         };
-        let (now, lead) = (self.engine.now().as_second(), scheduler.lead_s());
+        let now = self.engine.now().as_second();
         let ahead_s = job.due_at.as_second() - now;
-        let (min_s, max_s) = (RemoteCopy::MIN_LEAD_S.max(lead.start() + RemoteCopy::SKEW_S), lead.end() - HOUR_S);
-        let is_fetched = account.media_transport() == MediaTransport::Fetched
-            && content.outgoing().any(|part| !part.images.is_empty());
-        let max_s = if is_fetched { max_s.min(files::FETCHED_LEAD_S) } else { max_s };
-        let lacks_bucket = is_fetched && self.is_here(account.id) && bucket::public_url(self.engine).await?.is_none();
         Ok(Some(match &job.remote_note {
             _ if post.is_manual_for(account) => Obstacle::Unsupported,
             _ if verdict.is_kept_manual => Obstacle::NotReady,
@@ -217,12 +221,25 @@ impl<'a> Survey<'a> {
             _ if lacks_bucket => Obstacle::NoBucket,
             _ if ahead_s > max_s => Obstacle::TooFar { days: max_s / (24 * HOUR_S) },
             _ if !verdict.may_go() => Obstacle::NotReady,
-            _ => {
-                let ids: Vec<_> = content.parts.iter().flat_map(|part| &part.images).map(|image| image.media).collect();
-                let files = self.engine.store.media(&ids).await.map_err(storage)?;
-                let kinds: Vec<_> = files.iter().map(|file| file.kind).collect();
-                return Ok((!scheduler.carries(account, &content, &kinds)).then_some(Obstacle::Unsupported));
-            }
+            _ => return Ok((!is_carried).then_some(Obstacle::Unsupported)),
         }))
+    }
+
+    /// `None` if the account has no scheduler.
+    pub(super) async fn terms(&self, post: &Post, account: &Account) -> Result<Option<Terms>, ApiError> {
+        let adapter = self.engine.built_in_adapter(account)?;
+        let (Some(scheduler), Some(content)) = (adapter.scheduler(), post.draft.sent_to(account)) else {
+            return Ok(None);
+        };
+        let lead = scheduler.lead_s();
+        let (min_s, max_s) = (RemoteCopy::MIN_LEAD_S.max(lead.start() + RemoteCopy::SKEW_S), lead.end() - HOUR_S);
+        let is_fetched = account.media_transport() == MediaTransport::Fetched
+            && content.outgoing().any(|part| !part.images.is_empty());
+        let max_s = if is_fetched { max_s.min(files::FETCHED_LEAD_S) } else { max_s };
+        let lacks_bucket = is_fetched && self.is_here(account.id) && bucket::public_url(self.engine).await?.is_none();
+        let ids: Vec<_> = content.parts.iter().flat_map(|part| &part.images).map(|image| image.media).collect();
+        let files = self.engine.store.media(&ids).await.map_err(storage)?;
+        let kinds: Vec<_> = files.iter().map(|file| file.kind).collect();
+        Ok(Some(Terms { min_s, max_s, lacks_bucket, is_carried: scheduler.carries(account, &content, &kinds) }))
     }
 }

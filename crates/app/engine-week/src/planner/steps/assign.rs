@@ -1,5 +1,6 @@
 //! Step 2: gives each post a slot. This reads the calendar and reports, and the pure function [`pasted`] decides.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use assistant::topics::Candidate;
@@ -21,7 +22,7 @@ use super::parts::place_parts;
 use crate::planner::news_items::{source_of, today};
 use crate::planner::slots::{self, Place};
 use crate::planner::stored::Entry;
-use crate::planner::{Planner, notes};
+use crate::planner::{AHEAD_S, Planner, notes};
 
 /// A post whose slot is gone gets a free one within this many days of the plan's start.
 const REACH_DAYS: i64 = 15;
@@ -67,7 +68,7 @@ pub(in crate::planner) async fn assign(
     if let Some(count) = number_asked_for(planner, answer) {
         let is_news = |post: &Post| items.iter().any(|item| post.quotes(&item.topic.source.text));
         let count = count.saturating_sub(parts.posts.iter().filter(|(_, post)| !post.is_story).count());
-        keep_first(&mut offered, count, is_news, &openings, &written);
+        keep_first(&mut offered, count * weeks_answered(answer), is_news, &openings, &written);
     }
     offered.retain(|post| !is_about_changes || items.iter().any(|item| post.quotes(&item.topic.source.text)));
     let mut outcomes = pasted(&offered, &openings, &written);
@@ -169,6 +170,12 @@ fn number_asked_for(planner: &Planner, answer: &Answer) -> Option<usize> {
     answer.plan.items.iter().rev().filter_map(|item| item.posts_per_week).find(is_stored).map(usize::from)
 }
 
+/// How many weeks of its plan have posts in it.
+fn weeks_answered(answer: &Answer) -> usize {
+    let week_of = |post: &Post| Some(answer.span()?.at(post.day?).week);
+    BTreeSet::from_iter(answer.plan.posts.iter().filter_map(week_of)).len().max(1)
+}
+
 /// The day after its seven days.
 fn plan_end(planner: &Planner) -> Date {
     planner.first_day().saturating_add(7.days())
@@ -236,7 +243,12 @@ async fn open_places(planner: &Planner, answer: &Answer, candidates: &[Candidate
     if let Some(asked) = &answer.asked {
         return planner.places(&asked.days, candidates, Entry::is_untouched).await;
     }
-    let days = planner.around..plus(planner.around, REACH_DAYS * DAY_S);
+    let mut days = planner.around..plus(planner.around, REACH_DAYS * DAY_S);
+    // an answer may correct an earlier week of its plan, or bring them all
+    let whole = answer.span().and_then(|span| slots::between(&planner.call.engine, span.first, span.end()));
+    if let Some(whole) = whole {
+        days.end = days.end.max(plus(whole.end, DAY_S).min(plus(planner.around, AHEAD_S)));
+    }
     let mut places = planner.places(&days, candidates, Entry::is_untouched).await?;
     if let Some(eve) = answer.eve().filter(|eve| *eve == planner.first_day()) {
         places.retain(|place| place.slot.day() > eve);

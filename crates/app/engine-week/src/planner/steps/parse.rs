@@ -3,6 +3,7 @@
 use assistant::shortened;
 use assistant::week::code::{PlanCode, short_id};
 use assistant::week::looks::Remarks;
+use assistant::week::span::Span;
 use assistant::week::{Plan, Unreadable, pasted};
 use contract::ApiError;
 use contract::week_brief::ImportWeekPlan;
@@ -93,13 +94,19 @@ impl Answer {
         self.code.as_ref()?.piece.as_deref()
     }
 
+    /// The weeks of a pasted answer's plan, if it has several. The connected writer's answer is only for its own week.
+    pub fn span(&self) -> Option<Span> {
+        self.code.as_ref()?.span.filter(|_| self.asked.is_none())
+    }
+
     pub fn remarks(&self) -> Remarks {
         Remarks::of(&self.plan)
     }
 
     /// The day before its week, since a queue's day may begin before this computer's. A piece has no week.
     pub fn eve(&self) -> Option<Date> {
-        self.first_day.filter(|_| self.piece().is_none()).map(|day| day.saturating_sub(1.day()))
+        let first = self.span().map(|span| span.first).or(self.first_day);
+        first.filter(|_| self.piece().is_none()).map(|day| day.saturating_sub(1.day()))
     }
 
     /// Where the search for slots starts: on its eve, or now if its week is over or too far ahead.
