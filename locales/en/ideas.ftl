@@ -62,7 +62,7 @@ none-open = Your writer suggests ideas with the next plan.
 more = { $count } more
 fewer = Show fewer
 # $title (String)
-drop = Drop “{ $title }”
+drop-named = Drop “{ $title }”
 kind-own = Your idea
 kind-know-how = General advice
 kind-doubt = What customers wonder
@@ -83,5 +83,4 @@ question-save = Add to my next posts
 question-saved = Your next plan will answer this question
 # On a planned post.
 general-advice = General advice
-general-not-facts = not from your facts
-general-read = This advice is the writer’s own, so read it first. Prices, hours and contact details were compared with your facts
+general-read = This advice isn’t from your facts, so read it first. Prices, hours and contact details were compared with them

@@ -63,6 +63,7 @@ pub fn Card(props: &CardProps) -> Html {
         <li class={classes!("idea-holder", over.then_some("over"))} draggable="true" {ondragstart} ondragover={hover(true)} ondragleave={hover(false)} {ondrop} {onfocusin}>
             <button type="button" id={element_id(id)} class={classes!("idea", props.current.then_some("selected"))} tabindex={if props.stop { "0" } else { "-1" }} {onclick}>
                 <bdi class="idea-title">{ &idea.text.title }</bdi>
+                if props.view.suggested.is_some() { <span class="idea-link"><Glyph icon={Icon::Idea} />{ texts.ideas.origin(props.view.suggested) }</span> }
                 if let Some(media) = props.view.photo { <span class="idea-photo"><Picture {media} alt="" /></span> }
                 if !idea.text.note.trim().is_empty() { <bdi class="idea-note">{ idea.text.note.trim() }</bdi> }
                 if !idea.text.link.is_empty() { <span class="idea-link"><Glyph icon={Icon::Link} /><bdi class="cut">{ host(&idea.text.link) }</bdi></span> }

@@ -5,13 +5,16 @@ use contract::replies::ActOnMessage;
 use domain::inbox::Message;
 use domain::network::Network;
 use domain::network::inbox::Action;
+use domain::team::Permission;
 use yew::prelude::*;
 
 use super::keys::{self, bind};
 use super::list::use_member_name;
+use super::question::QuestionDialog;
 use super::{clicked, setter};
 use crate::components::{Confirm, Glyph, Icon, IconButton};
 use crate::frame::context::{use_commands, use_frame};
+use crate::frame::team::use_may;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -37,6 +40,8 @@ pub fn MessageCard(props: &Props) -> Html {
         })
     };
     let may_act = !message.own && !message.deleted && !props.view_only;
+    let may_post = use_may(Permission::Write) && may_act && !message.text.trim().is_empty();
+    let posting = use_state_eq(|| false);
     let mut offered = Vec::new();
     for (action, cmd, icon, on) in [
         (Action::Like, keys::LIKE, Icon::Heart, message.liked),
@@ -77,6 +82,10 @@ pub fn MessageCard(props: &Props) -> Html {
                 <p class="inbox-text" dir="auto">{ &message.text }</p>
                 if message.attachments > 0 { <p class="row sm"><Glyph icon={Icon::Image} />{ t.attachments(message.attachments, network.name()) }</p> }
             }
+            if may_post && (props.is_latest || message.text.contains('?')) {
+                <p class="sm"><button type="button" class="text-link" onclick={setter(&posting).reform(|_: MouseEvent| true)}>{ texts.ideas.make_post() }</button></p>
+            }
+            if *posting { <QuestionDialog message={message.clone()} onclose={setter(&posting).reform(|()| false)} /> }
             if *blocking {
                 <Confirm open=true title={t.block_title(&name)} yes={t.block()} onyes={act(Action::Block, false)} onclose={setter(&blocking).reform(|()| false)}>
                     <p>{ t.block_text(network.name()) }</p>

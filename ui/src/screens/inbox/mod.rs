@@ -16,6 +16,7 @@ mod list;
 mod message;
 mod notes;
 mod presence;
+mod question;
 mod reply;
 mod review;
 mod saved;

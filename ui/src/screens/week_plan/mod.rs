@@ -12,6 +12,7 @@ mod days;
 mod delivery;
 mod discard;
 mod entry;
+mod ideas;
 mod item_form;
 mod items;
 mod late_copy;

@@ -46,7 +46,7 @@ pub fn Side(props: &Props) -> Html {
                 <IconButton id="plan-side-close" icon={Icon::Cross} label={texts.frame.close()} onclick={close.reform(|_: MouseEvent| ())} />
             }
             // gift days
-            // ideas
+            <super::ideas::IdeasPanel persona={props.persona} may_edit={props.may_edit} />
             // photos to take
         </aside>
     }

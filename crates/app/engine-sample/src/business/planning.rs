@@ -2,6 +2,7 @@
 
 use domain::document::Write;
 use domain::document::idea_day::IdeaDay;
+use domain::document::suggested_idea::{IdeaKind, SuggestedIdea};
 use domain::entry::{EntryKind, EntryText};
 use domain::id::{EntryId, IdeaId, SnippetId};
 use domain::idea::{Board, IdeaText};
@@ -26,6 +27,17 @@ const IDEAS: [(usize, Option<Persona>, Both, Both, Both); 7] = [
     (2, Some(Persona::Wholesale), ["Customer story: the library café", "Kundenporträt: das Bibliothekscafé"], ["The quotes are approved. We still need a photo.", "Die Zitate sind abgestimmt. Es fehlt noch ein Foto."], ["wholesale", "Geschäftskunden"]),
 ];
 
+/// The shop's ideas from its writer and its inbox: the column, kind and title.
+#[rustfmt::skip]
+const SUGGESTED: [(usize, IdeaKind, Both); 6] = [
+    (0, IdeaKind::Again, ["A bag of beans as a thank-you", "Ein Beutel Bohnen als Dankeschön"]),
+    (0, IdeaKind::Look, ["Why roasted beans differ in colour", "Warum geröstete Bohnen verschieden dunkel sind"]),
+    (0, IdeaKind::Doubt, ["Whole beans or ground?", "Ganze Bohnen oder gemahlen?"]),
+    (0, IdeaKind::Ask, ["Which roast went wrong, and what did it teach you?", "Welche Röstung ging schief, und was habt ihr daraus gelernt?"]),
+    (0, IdeaKind::KnowHow, ["What sour coffee says about the grind", "Was saurer Kaffee über den Mahlgrad verrät"]),
+    (1, IdeaKind::Customer, ["Can I freeze my beans?", "Kann ich meine Bohnen einfrieren?"]),
+];
+
 /// Ideas that are planned for a day: their number, and the days from today.
 const IDEA_DAYS: [(u8, i64); 3] = [(5, 1), (3, 2), (4, 8)];
 
@@ -48,7 +60,23 @@ const ENTRIES: [(i64, Option<Persona>, EntryKind, PersonaColor, Both); 3] = [
 ];
 
 impl Builder {
+    fn add_suggested_ideas(&mut self) -> Result<(), Reject> {
+        let persona = Persona::Shop.id();
+        let at = plus(self.now, -10 * DAY_S);
+        for (column, kind, title) in SUGGESTED {
+            let text = IdeaText { title: self.text(title), ..IdeaText::default() };
+            let idea = SuggestedIdea::idea_id(persona, &text.title);
+            let mark =
+                SuggestedIdea { persona: Some(persona), idea: Some(idea), kind: Some(kind), shot: String::new() };
+            self.history.step(at, Mutation::WriteDocument(Write::edit(SuggestedIdea::id(idea), &mark, None)))?;
+            let column = *Board::FIRST.get(column).ok_or(Reject::NotFound)?;
+            self.history.step(at, Mutation::AddIdea { idea, text, column, persona: Some(persona) })?;
+        }
+        Ok(())
+    }
+
     pub(super) fn add_planning(&mut self, began: Timestamp) -> Result<(), Reject> {
+        self.add_suggested_ideas()?;
         for (number, (column, persona, title, note, tags)) in (0..).zip(IDEAS) {
             let (title, note, tags) = (self.text(title), self.text(note), self.list(tags));
             let text = IdeaText { title, note, link: String::new(), tags };

@@ -98,8 +98,9 @@ impl Builder {
         let source = Source { title: self.text(planned.title), text: self.text(planned.support), link: String::new() };
         let (origin, reason) = (self.text(planned.origin), self.text(planned.reason));
         let is_passage = WEEK.last().is_some_and(|last| last.title == planned.title);
+        let is_general = planned.kind == TopPost;
         let proposal = Proposal {
-            topic: Topic { kind: planned.kind, source, origin, reason, is_passage, ..Topic::default() },
+            topic: Topic { kind: planned.kind, source, origin, reason, is_passage, is_general, ..Topic::default() },
             text: proposed.base.words(),
             hash: Proposal::hash_of(&proposed),
             picture: Some(if Self::has_card(&post) { PictureKind::Card } else { PictureKind::Photo }),

@@ -83,14 +83,17 @@ pub fn Checked(props: &Props) -> Html {
     let anchor = use_node_ref();
     let is_open = use_state_eq(|| false);
     let show = is_open.setter().to_callback();
-    let is_checked = props.has_passed && (draft.model.is_some() || draft.edited);
+    let is_general = draft.topic.is_general;
+    let is_checked = !is_general && props.has_passed && (draft.model.is_some() || draft.edited);
     let is_partial = is_checked && props.lacks_word_lists;
     let label = match () {
+        () if is_general => texts.ideas.general_advice(),
         () if is_partial => t.partly_checked(),
         () if is_checked => t.checked(),
         () => t.source(),
     };
     let what = match (draft.edited, &draft.model) {
+        _ if is_general => Some(texts.ideas.general_read().to_owned()),
         (true, _) => props.has_passed.then(|| t.checked_edited().to_owned()),
         (false, Some(_)) => Some(t.checked_against(origin(draft))),
         (false, None) => (!draft.topic.needs_writing).then(|| t.word_for_word().to_owned()),
@@ -105,6 +108,7 @@ pub fn Checked(props: &Props) -> Html {
             <button ref={anchor.clone()} type="button" class="planned-checked" title={what.clone()} aria-haspopup="dialog" aria-expanded={is_open.to_string()}
                 onclick={show.reform(|_: MouseEvent| true)}>
                 if is_checked && !is_partial { <span class="planned-tick"><Glyph icon={Icon::Check} /></span> }
+                if is_general { <Glyph icon={Icon::Idea} /> }
                 { label }<Glyph icon={Icon::Down} />
             </button>
             if *is_open {
@@ -112,7 +116,7 @@ pub fn Checked(props: &Props) -> Html {
                     if let Some(what) = what { <p><b>{ what }</b></p> }
                     if is_partial { <p>{ texts.plan_warnings.language_unchecked() }</p> }
                     if draft.model.is_some() && !draft.edited { <p class="planned-last-look">{ last_look }</p> }
-                    { source(draft, texts, toaster) }
+                    if !is_general || !draft.topic.source.text.is_empty() { { source(draft, texts, toaster) } }
                     { props.confirmed.clone() }
                     if let Some(writer) = &draft.model { <p class="muted">{ t.written_by(writer) }</p> }
                     { versions(&draft.versions, texts) }
