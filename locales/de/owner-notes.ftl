@@ -60,3 +60,19 @@ questions =
         [one] { $count } Frage zu Ihren Neuigkeiten
        *[other] { $count } Fragen zu Ihren Neuigkeiten
     }
+parts-to-come = Folgt noch: { $parts }
+part-announce = Ankündigung
+part-start = Start
+part-remind = Erinnerung
+part-last-call = letzter Aufruf
+gift-day-in-weeks =
+    { $count ->
+        [one] In einer Woche. Planen Sie etwas?
+       *[other] In { $count } Wochen. Planen Sie etwas?
+    }
+gift-day-soon = In weniger als einer Woche. Planen Sie etwas?
+plan-for-it = Etwas planen
+not-this-year = Dieses Jahr nicht
+gift-day-dismissed = { $name } wird nächstes Jahr wieder vorgeschlagen.
+gift-day-message = { $name } am { $day }:
+promotion-hint = Sie planen ein Angebot oder eine Veranstaltung? Sagen Sie es Sendoff, dann folgen die Beiträge an den passenden Tagen.

@@ -68,3 +68,24 @@ questions =
         [one] { $count } question about your news
        *[other] { $count } questions about your news
     }
+# $parts (String)
+parts-to-come = Still to come: { $parts }
+part-announce = announcement
+part-start = start
+part-remind = reminder
+part-last-call = last call
+# $count (Number)
+gift-day-in-weeks =
+    { $count ->
+        [one] In a week. Anything special?
+       *[other] In { $count } weeks. Anything special?
+    }
+gift-day-soon = In less than a week. Anything special?
+plan-for-it = Plan for it
+not-this-year = Not this year
+# $name (String)
+gift-day-dismissed = { $name } is suggested again next year.
+# The start of a message, which the owner finishes.
+# $name (String), $day (String)
+gift-day-message = For { $name } on { $day }:
+promotion-hint = Planning an offer or an event? Tell Sendoff, and it gets its posts on the right days.

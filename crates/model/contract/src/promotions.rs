@@ -47,7 +47,7 @@ pub struct PartView {
     pub post: Option<PostId>,
 }
 
-/// The country's gift days within six weeks that aren't dismissed or ticked, and have no promotion yet. The soonest is first.
+/// The country's gift days within six weeks that aren't dismissed, and that no note names. The soonest is first.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct ListGiftDays {

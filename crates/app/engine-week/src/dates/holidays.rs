@@ -31,7 +31,7 @@ pub(super) async fn home_zone(engine: &Engine, persona: PersonaId, file: &[u8]) 
 }
 
 /// Until one is chosen, that of the region or time zone of the persona's audience, or of the user.
-async fn country(engine: &Engine, persona: PersonaId, choice: &HolidayChoice) -> Result<String, ApiError> {
+pub(super) async fn country(engine: &Engine, persona: PersonaId, choice: &HolidayChoice) -> Result<String, ApiError> {
     if !choice.country.is_empty() {
         return Ok(choice.country.clone());
     }
@@ -44,14 +44,14 @@ async fn country(engine: &Engine, persona: PersonaId, choice: &HolidayChoice) ->
 }
 
 /// Each holiday's next day. Easter can be more than a year away.
-fn next_days(engine: &Engine, country: &str) -> Vec<Holiday> {
+pub(super) fn next_days(engine: &Engine, country: &str) -> Vec<Holiday> {
     let (today, mut seen) = (engine.time_zone().to_datetime(engine.now()).date(), BTreeSet::new());
     let mut all = holidays::between(country, today, today.saturating_add(13.months()));
     all.retain(|holiday| seen.insert(holiday.id));
     all
 }
 
-async fn save(
+pub(super) async fn save(
     engine: &Engine,
     persona: PersonaId,
     new: &HolidayChoice,

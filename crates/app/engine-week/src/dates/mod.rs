@@ -2,6 +2,7 @@
 
 mod calendars;
 mod event_facts;
+mod gift_days;
 mod holidays;
 mod import;
 mod notes;

@@ -11,7 +11,7 @@ use jiff::civil::Date;
 use super::parse::Answer;
 use crate::planner::Planner;
 use crate::planner::promotions::{Promoted, Promotions, Standing, nearest_in_week};
-use crate::planner::slots::{self, Place};
+use crate::planner::slots::{self, Place, Reserved};
 use crate::planner::stored::Entry;
 
 /// A closure that is told more than this many days before its announcement is due would be forgotten.
@@ -59,6 +59,7 @@ pub(super) async fn place_parts(
         post.is_story = placing.planner.is_story(part);
         place.slot.part = Some(one.reserved(part));
         placing.places.retain(|other| other.slot.at != place.slot.at);
+        placing.release(one.reserved(part), post.is_story);
         placing.taken.push(place.clone());
         placed.sources.push(one.source.clone());
         placed.posts.push((place, post));
@@ -142,6 +143,14 @@ impl<'a> Placing<'a> {
         marked.or(of_slot).or(is_early.then_some(first.part))
     }
 
+    /// The part has gone elsewhere. A Story's time was none of the week's slots.
+    fn release(&mut self, reserved: Reserved, is_story: bool) {
+        self.places.retain(|place| !is_story || place.slot.part != Some(reserved));
+        for place in self.places.iter_mut() {
+            place.slot.part.take_if(|part| *part == reserved);
+        }
+    }
+
     /// The place of a part's draft, if this answer may replace that.
     fn replacing(&self, entry: &Entry) -> Option<Place> {
         let place = Place::from(entry.clone());
@@ -151,23 +160,24 @@ impl<'a> Placing<'a> {
         (is_open && is_admitted && !is_taken).then_some(place)
     }
 
-    /// Where it was asked for or is reserved, or else a time on its day, for which the nearest free slot goes. Words such as
-    /// "tomorrow" keep it on the day that they were written for.
+    /// On the day that it was written for if that suits the part, or else where the part is due. A time outside the slots uses
+    /// up the nearest free one. `None` if words such as "tomorrow" tie it to another day.
     fn new_place(&mut self, one: &Promoted, due: &Due, post: &Post) -> Option<Place> {
         let is_story = self.planner.is_story(due.part);
         let reserved = Some(one.reserved(due.part));
         let true_days = post.true_days(post.day.unwrap_or(due.day));
-        let suits = |day: Date| self.promotions.suits(due, day) && true_days.contains(day);
+        let kept = self.places.iter().find(|place| place.slot.part == reserved).map(|place| place.slot.day());
+        let mut days = [post.day, kept, Some(due.day)].into_iter().flatten();
+        let day = days.find(|day| self.promotions.suits(due, *day) && true_days.contains(*day))?;
         let is_usable = |place: &&Place| {
-            (place.slot.part == reserved || (place.is_spare() && !is_story)) && suits(place.slot.day())
+            place.slot.day() == day && (place.slot.part == reserved || (place.is_spare() && !is_story))
         };
-        let is_reserved =
-            |place: &&Place| place.slot.part == reserved && place.entry.as_ref().is_none_or(Entry::is_unwritten);
-        let known = self.named(post).find(is_usable).or_else(|| self.places.iter().filter(is_usable).find(is_reserved));
+        // a writer's draft gives way only to a post that names its slot
+        let is_vacant = |place: &&Place| place.entry.as_ref().is_none_or(Entry::is_unwritten);
+        let known = self.named(post).find(is_usable).or_else(|| self.places.iter().filter(is_usable).find(is_vacant));
         if let Some(place) = known {
             return Some(place.clone());
         }
-        let day = [Some(due.day), post.day].into_iter().flatten().find(|day| suits(*day))?;
         let all = [self.places.as_slice(), self.taken.as_slice()].concat();
         let slot = self.planner.own_time(&Due { day, ..*due }, &all)?;
         let is_free = |place: &Place| place.entry.is_none() && (place.is_spare() || place.slot.part == reserved);
