@@ -30,6 +30,7 @@ impl Backup<'_> {
         let (at, latest) = (own.now(), self.repository.snapshots().pop());
         let (previous_id, previous) = self.repository.latest().await?.unzip();
         let previous = previous.unwrap_or_default();
+        let _keeping = engine_media::images::lock_removal(&own.folder).await?;
         let mut files = workspace::inventory(host).await?;
         let databases: u64 = engines.iter().map(|engine| engine.store.file_size()).sum();
         self.task.set_total(workspace::size(&files) + databases);

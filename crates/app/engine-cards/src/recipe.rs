@@ -127,6 +127,7 @@ impl Recipe {
             let ImageCard { persona, slides, style, size, .. } = &known.text;
             let shared = files.iter().filter(|file| known.text.picture(**file).is_some()).count();
             if (persona, slides, style.hidden(), size) == (&card.persona, &card.slides, card.style, &card.size)
+                && known.text.is_planned == card.is_planned
                 && shared > 0
                 && Self::of(engine, known.clone()).await?.design == self.design
             {

@@ -166,6 +166,23 @@ fn is_for_sizes(command: &RenderDesign) -> bool {
 /// Makes the card that `command` describes. It leaves the post to the caller.
 #[boxed::boxed]
 pub(crate) async fn render(call: &Call, command: &RenderDesign, to: &Destination) -> Result<CardRendered, ApiError> {
+    render_for(call, command, to, Asker::User).await
+}
+
+/// Who wants a card. The plan's cards are deleted once nothing names them.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Asker {
+    User,
+    Plan,
+}
+
+#[boxed::boxed]
+async fn render_for(
+    call: &Call,
+    command: &RenderDesign,
+    to: &Destination,
+    asker: Asker,
+) -> Result<CardRendered, ApiError> {
     let earlier = match command.card.card {
         Some(id) => Some(Recipe::of(&call.engine, call.engine.document(id).await?.ok_or(Reject::NotFound)?).await?),
         None => None,
@@ -178,18 +195,20 @@ pub(crate) async fn render(call: &Call, command: &RenderDesign, to: &Destination
     let mut recipe = recipe(call, command, earlier.as_ref()).await?;
     let branding = brand::of(call).await?;
     recipe.note_brand(&branding);
+    recipe.card.is_planned = asker == Asker::Plan;
     let wanted = wanted_sizes(&command.card, to, &recipe.card, earlier.as_ref());
     // a request for more sizes leaves the pictures that posts already show as they are, even if the brand has changed
     if let Some(earlier) = earlier.filter(|_| is_for_sizes(command)) {
         let files = call.engine.store.media(&earlier.card.media).await.map_err(storage)?;
         recipe.design = earlier.design;
+        recipe.card.is_planned = earlier.card.is_planned;
         recipe.card.pictures = earlier.card.pictures;
         recipe.card.pictures.retain(|picture| files.iter().any(|file| file.id == picture.media));
     }
     recipe.make(call, branding, &wanted).await
 }
 
-/// Draws a card for a draft that isn't stored yet, and puts it into the draft in each account's size.
+/// Draws a card for a planned draft that isn't stored yet, and puts it into the draft in each account's size.
 ///
 /// # Errors
 /// Those of `render_design`.
@@ -199,21 +218,30 @@ pub async fn add_designed_card(
     draft: &mut Draft,
     command: RenderDesign,
 ) -> Result<CardRendered, ApiError> {
+    add_to_draft(call, draft, &command, Asker::Plan).await
+}
+
+async fn add_to_draft(
+    call: &Call,
+    draft: &mut Draft,
+    command: &RenderDesign,
+    asker: Asker,
+) -> Result<CardRendered, ApiError> {
     let mut known = call.engine.accounts().await?;
     let accounts = draft.targets.iter().filter_map(|target| known.remove(&target.account)).collect();
     let to = Destination { post: None, draft: draft.clone(), accounts };
-    let rendered = render(call, &command, &to).await?;
+    let rendered = render_for(call, command, &to, asker).await?;
     rendered.card.text.place(draft, &to.accounts, &Spot::default());
     Ok(rendered)
 }
 
-/// As [`add_designed_card`], with the default designs.
+/// As [`add_designed_card`], for any other draft and with the default designs.
 ///
 /// # Errors
 /// Those of `render_card`.
 #[boxed::boxed]
 pub async fn add_card(call: &Call, draft: &mut Draft, card: RenderCard) -> Result<CardRendered, ApiError> {
-    add_designed_card(call, draft, RenderDesign { card, ..RenderDesign::default() }).await
+    add_to_draft(call, draft, &RenderDesign { card, ..RenderDesign::default() }, Asker::User).await
 }
 
 /// The files in the draft that a new card replaces: the earlier card, or else its photos, with their copies.

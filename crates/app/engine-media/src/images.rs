@@ -12,6 +12,7 @@ use domain::media::MediaType;
 use engine_core::errors::storage_io;
 use engine_core::files::Folder;
 pub use engine_core::files::content::media_path as path;
+use engine_core::locks::FileLock;
 pub use imaging::FILE_MAX;
 use imaging::PREVIEW_SIDE;
 use sha2::{Digest, Sha256};
@@ -54,6 +55,12 @@ pub fn open(folder: &Folder, id: MediaId) -> io::Result<encryption::Reader> {
 /// Whether the error means that a stored file is gone or damaged.
 fn is_lost(error: &io::Error) -> bool {
     error.kind() == io::ErrorKind::NotFound || encryption::Error::of(error).is_some()
+}
+
+/// Held while a backup reads the files that its copy of the database names, and while unused files are deleted.
+#[boxed::boxed]
+pub async fn lock_removal(folder: &Path) -> Result<FileLock, ApiError> {
+    FileLock::take(&folder.join("file-removal.lock")).await
 }
 
 /// Deletes a stored file and its previews.

@@ -2,6 +2,7 @@
 //!
 //! They travel encrypted, so they name a file in `data-file`, and the script fetches it.
 
+use contract::shots::{ShotPostState, ShotView};
 use domain::job::JobState;
 use domain::media::MediaType;
 use domain::text::{Rule, rulebook};
@@ -11,6 +12,7 @@ use engine_core::engine::Engine;
 use engine_core::texts::PhoneTexts;
 use engine_delivery::manual::Delivery;
 use engine_media::images;
+use jiff::civil::Date;
 use maud::{Html, html};
 use nearby::Response;
 
@@ -65,10 +67,14 @@ fn undo(engine: &Engine, one: &Delivery, is_posted: bool) -> Html {
     html! { @if is_early { button.undo type="button" hidden[!is_posted] { (engine.texts().phone.undo()) } } }
 }
 
-fn heading(engine: &Engine, one: &Delivery) -> Html {
+fn with_weekday(engine: &Engine, day: Date) -> String {
     let texts = engine.texts();
+    texts.client_review.with_weekday(day.weekday().to_monday_one_offset(), &texts.reports.day(day))
+}
+
+fn heading(engine: &Engine, one: &Delivery) -> Html {
     let at = engine.time_zone().to_datetime(one.job.due_at);
-    let day = texts.client_review.with_weekday(at.weekday().to_monday_one_offset(), &texts.reports.day(at.date()));
+    let day = with_weekday(engine, at.date());
     html! { h2 { (day) " · " (engine.settings().time_format.show(at.time())) } }
 }
 
@@ -190,7 +196,31 @@ fn figure(t: PhoneTexts, one: &Delivery, file: &File, number: usize, count: usiz
     }
 }
 
-pub(crate) fn upload(call: &Call) -> Response {
+fn shot(engine: &Engine, shot: &ShotView) -> Html {
+    let t = engine.texts().shots;
+    let purpose =
+        shot.post.map_or_else(|| t.for_library().to_owned(), |post| t.for_post(&with_weekday(engine, post.day)));
+    let heading = format!("shot-{}", shot.id);
+    html! {
+        div.card.shot role="group" aria-labelledby=(heading) data-shot=(shot.id.to_string()) data-retake=(t.retake()) {
+            h2 id=(heading) dir="auto" { (shot.what) }
+            @if !shot.how.is_empty() { p dir="auto" { (shot.how) } }
+            p.hint { (purpose) }
+            @if shot.post.is_some_and(|post| post.state == ShotPostState::Scheduled) { p.hint { (t.is_scheduled()) } }
+            div.actions {
+                // with `capture`, a phone opens its camera and offers nothing else
+                label.camera {
+                    input type="file" accept="image/*" capture="environment";
+                    span.button.main { (if shot.photo.is_some() { t.retake() } else { t.take() }) }
+                }
+                label { input type="file" accept="image/*"; span.button { (t.choose()) } }
+            }
+            ul aria-live="polite" {}
+        }
+    }
+}
+
+pub(crate) fn upload(call: &Call, shots: &[ShotView]) -> Response {
     let t = call.engine.texts().phone;
     let persona = call.chosen.as_ref().map(|persona| persona.text.name.as_str()).unwrap_or_default();
     let content = html! {
@@ -198,6 +228,8 @@ pub(crate) fn upload(call: &Call) -> Response {
             data-video-max=(Video::BYTES_MAX) data-large-video=(t.large_video(Video::BYTES_MAX >> 30))
             data-large-photo=(t.large_photo(PHOTO_MEGABYTES)) data-full=(t.full(FILES_MAX, GIGABYTES_MAX))
             data-waiting=(t.waiting()) data-cancelled=(t.cancelled()) data-interrupted=(t.interrupted()) {
+            @if !shots.is_empty() { p { (call.engine.texts().shots.intro()) } }
+            @for one in shots { (shot(&call.engine, one)) }
             label.picker {
                 // asked for `image/*`, an iPhone sends its HEIC photos as JPEG
                 input id="files" type="file" accept="image/*,video/*" multiple;

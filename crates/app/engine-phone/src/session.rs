@@ -237,11 +237,12 @@ async fn open_phone_page(call: &Call, command: OpenPhonePage) -> Result<PhonePag
 
 #[handler]
 async fn open_phone_upload(call: &Call, command: OpenPhoneUpload) -> Result<PhonePage, ApiError> {
-    let OpenPhoneUpload { persona, address, while_watched } = command;
+    let OpenPhoneUpload { persona, shots, address, while_watched } = command;
     let persona = engine_week::photos::receiver(call, persona).await?;
     let call = call.for_persona(Some(persona)).await?;
     let (address, others) = addresses(&call.engine, address.as_deref())?;
-    open(&call, Wanted { address, others, while_watched, offers: Offers::default(), routes: upload::answer }).await
+    let routes: Routes = if shots { upload::answer_with_shots } else { upload::answer };
+    open(&call, Wanted { address, others, while_watched, offers: Offers::default(), routes }).await
 }
 
 async fn find(call: &Call, number: u64) -> Option<Arc<Page>> {

@@ -9,7 +9,7 @@ const find = (selector, within = document) => /** @type {HTMLElement} */ (within
 const given = () => find("#upload").dataset;
 
 /** @typedef {"waiting" | "sending" | "done" | "refused" | "stopped"} Stage */
-/** @typedef {{ file: File, row: HTMLElement, stage: Stage }} Item */
+/** @typedef {{ file: File, row: HTMLElement, stage: Stage, shot: HTMLElement | null }} Item */
 /** @type {Item[]} */
 const items = [];
 /** @type {AbortController | null} */
@@ -25,6 +25,7 @@ function show(item, stage, sentence) {
   item.stage = stage;
   item.row.className = stage;
   find(".hint", item.row).textContent = sentence ?? "";
+  if (item.shot && stage === "done") find(".camera .button", item.shot).textContent = item.shot.dataset.retake ?? "";
   find("#summary").hidden = false;
   find("#count").textContent = `${inStage("done").length} / ${items.length}`;
   const isBusy = inStage("waiting", "sending").length > 0;
@@ -46,7 +47,8 @@ async function send(item) {
   const { file } = item;
   const bar = /** @type {HTMLProgressElement} */ (find("progress", item.row));
   const type = isVideo(file) ? "video/*" : "image/*";
-  const fields = { path: "files", type, name: file.name, modified: String(file.lastModified) };
+  const shot = item.shot?.dataset.shot ?? "";
+  const fields = { path: "files", type, name: file.name, modified: String(file.lastModified), shot };
   running = new AbortController();
   const { signal } = running;
   bar.value = 0;
@@ -70,22 +72,31 @@ function sendNext() {
   }
 }
 
-/** @param {File} file */
-function enqueue(file) {
-  const row = find("#list").appendChild(document.createElement("li"));
+/** A shot's newer photo replaces those that haven't been sent, and shows in their place. @param {HTMLElement} shot */
+function forgetEarlier(shot) {
+  const kept = items.filter((item) => item.shot !== shot || item.stage === "sending" || item.stage === "done");
+  items.splice(0, items.length, ...kept);
+  find("ul", shot).replaceChildren();
+}
+
+/** @param {File} file @param {HTMLElement | null} shot */
+function enqueue(file, shot) {
+  if (shot) forgetEarlier(shot);
+  const row = (shot ? find("ul", shot) : find("#list")).appendChild(document.createElement("li"));
   row.appendChild(document.createElement("bdi")).textContent = file.name;
   row.appendChild(document.createElement("span")).className = "hint";
   row.appendChild(document.createElement("progress")).setAttribute("aria-label", file.name);
   /** @type {Item} */
-  const item = { file, row, stage: "waiting" };
+  const item = { file, row, stage: "waiting", shot };
   items.push(item);
   show(item, "waiting", given().waiting);
 }
 
 export function setUpUpload() {
-  const input = /** @type {HTMLInputElement} */ (find("#files"));
-  input.addEventListener("change", () => {
-    Array.from(input.files ?? []).forEach(enqueue);
+  find("#upload").addEventListener("change", (event) => {
+    const input = /** @type {HTMLInputElement} */ (event.target);
+    const shot = /** @type {HTMLElement | null} */ (input.closest(".shot"));
+    for (const file of Array.from(input.files ?? [])) enqueue(file, shot);
     input.value = "";
     sendNext();
   });

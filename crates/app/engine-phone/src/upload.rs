@@ -1,14 +1,17 @@
-//! Takes photos and clips from a phone into one persona's library, one file at a time.
+//! Takes photos and clips from a phone into one persona's library, one file at a time. A shot's photo also goes on its post.
 
 use std::sync::Arc;
 
 use contract::library::AddMedia;
 use contract::phone_page::Arriving;
 use contract::photo_groups::PhotoProblem;
+use contract::shots::{ListShots, ShotPostState, TakeShot};
 use contract::{ApiError, BadFile, Code, Origin, Tag};
 use domain::Reject;
+use domain::id::DocumentId;
 use domain::media::Media;
 use engine_core::dispatch::Call;
+use engine_core::errors::storage;
 use engine_media::images;
 use engine_media::videos::Receiving;
 use futures::future::BoxFuture;
@@ -32,21 +35,32 @@ pub(crate) struct Used {
 enum Added {
     New,
     Known,
+    /// For a shot, with the state of its post.
+    Taken(Option<ShotPostState>),
 }
 
 pub(crate) fn answer(call: Call, page: Arc<Page>, request: Request) -> BoxFuture<'static, Response> {
     Box::pin(async move {
         let path = request.path.clone();
         match (request.is_post, path.as_str()) {
-            (false, "") => html::upload(&call),
+            (false, "") => html::upload(&call, &[]),
             (true, "files") => take(&call, &page, request).await,
             _ => Response::not_found(),
         }
     })
 }
 
+pub(crate) fn answer_with_shots(call: Call, page: Arc<Page>, request: Request) -> BoxFuture<'static, Response> {
+    if request.is_post || !request.path.is_empty() {
+        return answer(call, page, request);
+    }
+    // without its list the page still takes photos
+    Box::pin(async move { html::upload(&call, &call.run(ListShots::default()).await.unwrap_or_default()) })
+}
+
 async fn take(call: &Call, page: &Page, request: Request) -> Response {
     let t = call.engine.texts().phone;
+    let shots = call.engine.texts().shots;
     let mut used = page.turn.lock().await;
     let name = request.parameter("name").unwrap_or_default();
     let name: String = name.chars().filter(|c| !c.is_control()).take(Media::NAME_MAX).collect();
@@ -56,6 +70,9 @@ async fn take(call: &Call, page: &Page, request: Request) -> Response {
     match added {
         Ok(Added::New) => html::sentence(t.added()),
         Ok(Added::Known) => html::sentence(t.known()),
+        Ok(Added::Taken(None)) => html::sentence(shots.in_library()),
+        Ok(Added::Taken(Some(ShotPostState::Unconfirmed))) => html::sentence(shots.unconfirmed()),
+        Ok(Added::Taken(Some(ShotPostState::Draft | ShotPostState::Scheduled))) => html::sentence(shots.on_post()),
         Err(error) => {
             // the computer shows the exact reason
             let response = match error.code {
@@ -120,6 +137,9 @@ async fn add_photo(call: &Call, mut upload: Upload<'_>, used: &mut Used) -> Resu
     while let Some(chunk) = upload.chunk(call, used).await? {
         bytes.extend(chunk);
     }
+    if let Some(shot) = upload.request.parameter("shot").and_then(|shot| shot.parse().ok()) {
+        return take_shot(call, upload.page, shot, upload.name, bytes).await;
+    }
     let modified = upload.request.parameter("modified").and_then(|millis| millis.parse().ok());
     let modified = modified.and_then(|millis| Timestamp::from_millisecond(millis).ok());
     let added = engine_week::photos::add_one(call, persona, upload.name, bytes, modified).await?;
@@ -130,6 +150,30 @@ async fn add_photo(call: &Call, mut upload: Upload<'_>, used: &mut Used) -> Resu
         view.received.undo = [added.undo.as_slice(), view.received.undo.as_slice()].concat();
     });
     Ok(if added.added > 0 { Added::New } else { Added::Known })
+}
+
+/// The photo stays in the library even if its shot or its post has gone meanwhile.
+#[boxed::boxed]
+async fn take_shot(
+    call: &Call,
+    page: &Page,
+    shot: DocumentId,
+    name: String,
+    bytes: Vec<u8>,
+) -> Result<Added, ApiError> {
+    let (photo, added) = engine_week::photos::add_ungrouped(call, name, bytes).await?;
+    call.engine.announce(&[Tag::Media], Origin::Scheduler);
+    let taken = call.run(TakeShot { persona: None, shot, photo }).await;
+    let steps = Vec::from_iter(added.into_iter().chain(taken.as_ref().ok().and_then(|taken| taken.undo)));
+    let undo = call.engine.store.group_changes(&steps).await.map_err(storage)?;
+    page.with_view(|view| {
+        view.received.photos += 1;
+        view.received.undo.splice(0..0, undo);
+    });
+    match taken {
+        Err(error) if error.code == Code::NotFound => Ok(Added::Taken(None)),
+        taken => Ok(Added::Taken(taken?.post.map(|post| post.state))),
+    }
 }
 
 async fn add_video(call: &Call, mut upload: Upload<'_>, used: &mut Used) -> Result<Added, ApiError> {

@@ -32,7 +32,7 @@ pub use open::cipher::{DatabaseFiles, Form};
 pub use open::lock::Exclusive;
 pub use open::place::Warning;
 pub use replica::{Answer, Attention, ConfirmedRow, Exit, Pending, PendingEntry, Pulled, PulledRow, Replica, Taken};
-pub use retention::Expiry;
+pub use retention::{Expiry, Unnamed};
 pub use store::Store;
 pub use table::credential::Credential;
 pub use table::media::UsingPost;

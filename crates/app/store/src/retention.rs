@@ -1,5 +1,7 @@
 //! Deletes what a personal workspace no longer keeps. An organisation's server does this for its members.
 
+mod unnamed;
+
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use domain::automation::{Managed as _, ReplyTo};
@@ -13,6 +15,7 @@ use domain::{Key, Record};
 use sea_orm::{ConnectionTrait, DatabaseConnection, DbBackend, Statement, Value};
 use serde_json::json;
 
+pub use self::unnamed::Unnamed;
 use crate::error::StoreError;
 use crate::mutate::begin;
 use crate::store::Store;
@@ -96,10 +99,10 @@ impl Store {
             self.execute_and_overwrite(statement(sql, json!(entries).to_string())).await?;
         }
         for posts in Vec::from_iter(expiry.posts.iter().map(PostId::to_string)).chunks(PAGE) {
-            self.delete_expired(cutoffs, Batch::Posts(posts)).await?;
+            self.delete_batch(Batch::Posts(cutoffs, posts)).await?;
         }
         if !expiry.files.is_empty() {
-            let deleted = self.delete_expired(cutoffs, Batch::Files(&expiry.files)).await?;
+            let deleted = self.delete_batch(Batch::Files(cutoffs, &expiry.files)).await?;
             expiry.files.retain(|file| deleted.contains(&Key::Media(*file)));
         }
         if !expiry.posts.is_empty() {
@@ -109,33 +112,35 @@ impl Store {
         Ok(expiry)
     }
 
-    async fn delete_expired(&self, cutoffs: &Cutoffs, batch: Batch<'_>) -> Result<Vec<Key>, StoreError> {
+    async fn delete_batch(&self, batch: Batch<'_>) -> Result<Vec<Key>, StoreError> {
         let mut writer = self.writer.lock().await;
-        let deleted = delete(&writer.connection().await?, cutoffs, batch).await;
+        let deleted = delete(&writer.connection().await?, batch).await;
         writer.after(deleted, "expired data was not deleted").await
     }
 }
 
 #[derive(Clone, Copy)]
 enum Batch<'a> {
-    Posts(&'a [String]),
-    Files(&'a BTreeSet<MediaId>),
+    Posts(&'a Cutoffs, &'a [String]),
+    Files(&'a Cutoffs, &'a BTreeSet<MediaId>),
+    Unnamed(&'a Unnamed),
 }
 
 /// Judges the batch again inside the transaction, because the user may have restored or used part of it since.
-async fn delete(connection: &DatabaseConnection, cutoffs: &Cutoffs, batch: Batch<'_>) -> Result<Vec<Key>, StoreError> {
+async fn delete(connection: &DatabaseConnection, batch: Batch<'_>) -> Result<Vec<Key>, StoreError> {
     connection.execute_unprepared("PRAGMA secure_delete = ON").await?;
     let db = begin(connection).await?;
     let keys = match batch {
-        Batch::Posts(ids) => expired_posts(&db, cutoffs, &dependents(&db).await?, ids).await?,
-        Batch::Files(ids) => {
+        Batch::Posts(cutoffs, ids) => expired_posts(&db, cutoffs, &dependents(&db).await?, ids).await?,
+        Batch::Unnamed(found) => found.still_unnamed(&db).await?,
+        Batch::Files(cutoffs, ids) => {
             expired_files(&db, cutoffs, &HashSet::new()).await?.intersection(ids).copied().map(Key::Media).collect()
         }
     };
     for key in &keys {
         table::delete(&db, *key).await?;
     }
-    if matches!(batch, Batch::Files(_)) {
+    if matches!(batch, Batch::Files(..) | Batch::Unnamed(_)) {
         db.execute_unprepared(DELETE_CARDS_WITHOUT_PICTURES).await?;
         db.execute_unprepared(DELETE_DESIGNS_WITHOUT_CARDS).await?;
         db.execute_unprepared(DELETE_NOTES_WITHOUT_FILES).await?;
@@ -231,11 +236,11 @@ async fn expired_files(
             }
             Ok(None::<()>)
         };
-        // a card or a Reel keeps what it is made of, but not its own pictures or video, and subtitles and notes keep nothing
+        // a card or a Reel keeps what it is made of, but not its own pictures or video, and subtitles, notes and shots keep nothing
         let data = if table == "document" {
             "CASE type WHEN 'image_card' THEN data -> '$.body.slides' \
              WHEN 'reel' THEN json_remove(data -> '$.body', '$.video', '$.media') \
-             WHEN 'subtitles' THEN '' WHEN 'file_notes' THEN '' ELSE data END"
+             WHEN 'subtitles' THEN '' WHEN 'file_notes' THEN '' WHEN 'photo_to_take' THEN '' ELSE data END"
         } else {
             "data"
         };

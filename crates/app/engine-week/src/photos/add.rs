@@ -8,15 +8,15 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use contract::photo_groups::{AddPhotos, PhotoProblem, PhotosAdded, ReadPhoto};
 use contract::{ApiError, BadFile};
-use domain::Reject;
 use domain::document::photo_group::Shot;
 use domain::id::{MediaId, PersonaId};
 use domain::media::{Media, named_for};
 use domain::team::Right;
+use domain::{Mutation, Reject};
 use engine_assistant::ai::bad_request;
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
-use engine_core::engine::Engine;
+use engine_core::engine::{Engine, Note};
 use engine_core::transfers::Transfer;
 use engine_media::images;
 use futures::StreamExt;
@@ -100,6 +100,18 @@ pub async fn add_one(
     let mut reply = PhotosAdded::default();
     commit(&call.engine, persona, vec![stored], &mut reply).await?;
     Ok(reply)
+}
+
+/// Adds a photo that needs no group, because its use is known. Returns it, and its undo if it is new.
+#[boxed::boxed]
+pub async fn add_ungrouped(call: &Call, name: String, bytes: Vec<u8>) -> Result<(MediaId, Option<u64>), ApiError> {
+    let engine = Arc::clone(&call.engine);
+    let media = call.own_file(call.decoding(move || store(&engine, &name, &bytes, None)).await?.media);
+    let id = media.id;
+    match call.engine.try_mutate(&Mutation::ImportMedia { media: vec![media] }, Note::default()).await? {
+        Err(Reject::Exists) => Ok((id, None)),
+        done => Ok((id, done?.undo())),
+    }
 }
 
 /// Ends early if the transfer is cancelled.

@@ -32,7 +32,7 @@ use engine_core::dispatch::{Call, handler};
 use engine_core::errors::storage;
 use engine_media::library::notes::described;
 
-pub use self::add::{add_one, receiver};
+pub use self::add::{add_one, add_ungrouped, receiver};
 pub use self::watch::watch;
 use crate::photo_groups::{self, files_of};
 use crate::planner::{OwnWords, draft_own_words};

@@ -104,6 +104,7 @@ pub(super) async fn import_answer(
     result.follow_up = follow_up(answer.code().unwrap_or(&checked.week.code), &missing, &returned);
     result.missing = (!missing.is_empty()).then_some(missing.len());
 
+    super::shots::keep(engine, persona, &answer.plan.shots).await?;
     let designed = steps::design(&planner, checked, answer, &mut result).await?;
 
     let for_reels = steps::store(&planner, designed, label, &mut result).await?;

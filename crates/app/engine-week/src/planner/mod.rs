@@ -43,6 +43,7 @@ mod replace;
 mod runs;
 mod schedule;
 mod settings;
+mod shots;
 mod slots;
 pub(crate) mod sources;
 mod steps;

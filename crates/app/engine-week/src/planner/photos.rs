@@ -6,6 +6,7 @@ use assistant::week::Photo;
 use contract::ApiError;
 use domain::document::brand::Brand;
 use domain::document::persona_brand::PersonaBrand;
+use domain::document::photo_to_take::PhotoToTake;
 use domain::document::website::{Website, WebsitePhoto};
 use domain::id::MediaId;
 use domain::image_cards::Slide;
@@ -155,7 +156,10 @@ async fn usable_among(
     files.sort_by_cached_key(|file| uses.get(&file.id).copied());
     let in_use = with_originals(engine, in_use).await?;
     let zone = engine.time_zone();
+    let mut shots = engine.documents::<PhotoToTake>().await?;
+    shots.retain(|shot| shot.text.post.is_none() && shot.text.settled_at > Some(plus(engine.now(), -2 * REST_S)));
     let usable = |file: Media| Usable {
+        was_asked_for: shots.iter().any(|shot| shot.text.photo == Some(file.id)),
         found: website.photos.iter().find(|photo| photo.media == file.id).cloned(),
         free_from: in_use.get(&file.id).map(|at| zone.to_datetime(plus(*at, REST_S)).date()),
         file,
@@ -212,14 +216,17 @@ pub(super) fn resting(usable: &[Usable], numbered: &[Photo], set_aside: &BTreeSe
     resting
 }
 
-/// Those of the `numbered` photos that a writer is offered: the owner's undescribed ones, and then one from each page in turn.
-/// The owner's other photos count as one more page.
+/// Those of the `numbered` photos that a writer is offered: those that the plan asked for, the owner's undescribed ones, and then
+/// one from each page in turn. The owner's other photos count as one more page.
 pub(super) fn offered(usable: &[Usable], numbered: &[Photo], set_aside: &BTreeSet<MediaId>) -> Vec<Photo> {
+    let mut asked_for = Vec::new();
     let mut first = Vec::new();
     let mut in_turn = Vec::new();
     let mut turns: BTreeMap<&str, usize> = BTreeMap::new();
     for (one, photo) in suitable(usable, numbered, set_aside).filter(|(one, _)| one.free_from.is_none()) {
-        if one.is_undescribed() && first.len() < UNDESCRIBED_FIRST {
+        if one.was_asked_for && asked_for.len() < OFFERED_MAX - UNDESCRIBED_FIRST {
+            asked_for.push(photo);
+        } else if one.is_undescribed() && first.len() < UNDESCRIBED_FIRST {
             first.push(photo);
         } else {
             let turn = turns.entry(&photo.page).or_default();
@@ -228,9 +235,11 @@ pub(super) fn offered(usable: &[Usable], numbered: &[Photo], set_aside: &BTreeSe
         }
     }
     in_turn.sort_by_key(|(turn, _)| *turn);
-    let mut others: Vec<&Photo> = in_turn.into_iter().map(|(_, photo)| photo).take(OFFERED_MAX - first.len()).collect();
+    let room = OFFERED_MAX - asked_for.len() - first.len();
+    let mut others: Vec<&Photo> = in_turn.into_iter().map(|(_, photo)| photo).take(room).collect();
     // in the order of their numbers they are easier to find on the sheet, and drafts that come and go don't reorder them
+    asked_for.sort_by_key(|photo| photo.number);
     first.sort_by_key(|photo| photo.number);
     others.sort_by_key(|photo| photo.number);
-    first.into_iter().chain(others).cloned().collect()
+    asked_for.into_iter().chain(first).chain(others).cloned().collect()
 }
