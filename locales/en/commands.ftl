@@ -229,7 +229,7 @@ choose-persona = Show only one persona
 
 also-pause = stop, halt, emergency, crisis
 also-resume = continue, unpause
-also-new-post = write, create, tweet
+also-new-post = write, create, tweet, Story
 also-today = home, dashboard, overview
 also-calendar = schedule, planner, agenda
 also-inbox = comments, messages, mentions, replies, DMs

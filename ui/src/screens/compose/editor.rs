@@ -416,6 +416,7 @@ pub fn Editor(props: &Props) -> Html {
                         }
                     </div>
                     if !locked && !first_files.is_empty() { <super::reel::ReelRow subject={subject.clone()} media={first_files} known={media.clone()} /> }
+                    if let Some(post) = post.filter(|_| !reads_only) { <super::story::StoryRow {post} /> }
                     <super::format::StyleWarning subject={subject.clone()} {locked} />
                     <Inserts sheet={sheet.clone()} {layer} persona={draft.persona} part={current_part.clone()} {parts} {has_comment} hands={hands.clone()} {locked} />
                     if !locked { <Assistant subject={subject.clone()} /> }

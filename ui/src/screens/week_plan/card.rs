@@ -2,13 +2,14 @@
 
 use contract::plan_warnings::{DraftWarnings, PlanWarning};
 use contract::posts::{CheckPolicies, GetPost};
+use contract::stories::GetStory;
 use contract::week_plan::PlannedDraftView;
 use domain::document::client_decisions::ClientState;
 use domain::id::PostId;
 use domain::post::PostStatus;
-use ui_state::screens::week_plan::EDIT;
 use ui_state::screens::week_plan::calendar::title;
 use ui_state::screens::week_plan::caption::{Place, texts_of};
+use ui_state::screens::week_plan::{EDIT, STORY};
 use web_sys::File;
 use yew::prelude::*;
 
@@ -29,6 +30,7 @@ use crate::frame::context::{Bound, Toaster, use_commands, use_frame};
 use crate::i18n::Texts;
 use crate::platform;
 use crate::screens::client_review::ClientMarks;
+use crate::screens::compose::use_add_story;
 use crate::screens::reels::{Renders, go_back};
 use crate::state::keys::Cmd;
 
@@ -84,7 +86,7 @@ fn type_caption(post: PostId) {
     platform::click(&format!("#{} .planned-text.editable", element_id(post)));
 }
 
-fn menu(props: &Props, pictures: &Pictures, toaster: Toaster) -> Vec<MenuItem> {
+fn menu(props: &Props, pictures: &Pictures, add_story: Option<Callback<()>>, toaster: Toaster) -> Vec<MenuItem> {
     let texts = toaster.texts;
     let t = texts.week_plan;
     let post = props.draft.post;
@@ -92,18 +94,21 @@ fn menu(props: &Props, pictures: &Pictures, toaster: Toaster) -> Vec<MenuItem> {
         MenuItem::emitting(text, props.act.reform(move |()| (post, act))).icon(icon)
     };
     let open = item(texts.post_tile.open_editor(), Icon::Link, Act::Edit);
+    let add_story = add_story.map(|run| MenuItem::emitting(texts.post_tile.also_as_story(), run).icon(Icon::Plus));
     if !props.may_edit {
-        return vec![open];
+        return add_story.into_iter().chain([open]).collect();
     }
     let reel_label = if pictures.reel.is_some() { texts.reels.edit() } else { texts.reels.make() };
     let can_go_back = pictures.reel.as_ref().is_some_and(|reel| reel.has_way_back(post));
     let items = [
-        Some(MenuItem::new(texts.post_tile.edit_caption(), move || type_caption(post)).icon(Icon::Compose)),
+        (!props.draft.is_story)
+            .then(|| MenuItem::new(texts.post_tile.edit_caption(), move || type_caption(post)).icon(Icon::Compose)),
         pictures.edit_words.clone().map(|run| MenuItem::emitting(texts.post_tile.edit_words(), run).icon(Icon::Card)),
         pictures.open_reel.clone().map(|run| MenuItem::emitting(reel_label, run).icon(Icon::Play)),
         can_go_back.then(|| {
             MenuItem::new(texts.reels.back_to_pictures(), move || go_back(post, &toaster)).icon(Icon::Carousel)
         }),
+        add_story,
         Some(open),
         Some(item(t.keep(), Icon::Thumb, Act::Keep).checked(props.draft.kept)),
         Some(item(t.discard(), Icon::Trash, Act::Discard).danger()),
@@ -179,9 +184,13 @@ pub fn Card(props: &Props) -> Html {
     let stored = use_query(GetPost { post }).data;
     let pictures = use_pictures(draft, stored.as_deref(), may_edit, props.is_current);
     let drop_zone = use_drop_zone(pictures.use_file.clone());
-    let items = menu(props, &pictures, toaster);
+    let story = use_query_if((props.may_ask && !draft.is_story).then_some(GetStory { post })).data;
+    let add_story = use_add_story(post, story.as_deref()).filter(|_| is_ready && !is_busy);
+    let items = menu(props, &pictures, add_story.clone(), toaster);
     let edit = Bound::new(Cmd::Own(&EDIT), move || type_caption(post)).titled(texts.post_tile.edit_caption());
-    use_commands(Vec::from_iter((may_edit && props.is_current).then_some(edit)));
+    let add_story = add_story.map(|run| Bound { cmd: Cmd::Own(&STORY), run, title: None });
+    let commands = (may_edit && !draft.is_story).then_some(edit).into_iter().chain(add_story);
+    use_commands(commands.filter(|_| props.is_current).collect());
 
     let checks = props.checks.as_ref();
     let warnings = checks.map(|checks| checks.warnings.as_slice()).unwrap_or_default();
@@ -231,7 +240,7 @@ pub fn Card(props: &Props) -> Html {
     let state = match props.stage {
         Stage::Writing => Some(t.writing()),
         Stage::Queued => Some(t.queued()),
-        Stage::Ready if props.scheduled => None,
+        Stage::Ready if props.scheduled || draft.story_of.is_some() => None,
         Stage::Ready => draft.kept.then(|| t.kept()),
     };
     let status = stored.as_ref().filter(|_| props.scheduled).map(|stored| stored.post.status);
@@ -246,7 +255,8 @@ pub fn Card(props: &Props) -> Html {
         "card",
         "planned-post",
         props.is_current.then_some("current"),
-        draft.kept.then_some("kept"),
+        (draft.kept && draft.story_of.is_none()).then_some("kept"),
+        draft.is_story.then_some("story"),
         (!is_ready || is_changing).then_some("unwritten")
     );
     html! {
@@ -277,8 +287,13 @@ pub fn Card(props: &Props) -> Html {
             if let Some(made) = &pictures.reel { { reel::lines(made, &wrong, texts) } }
             { pictures.hint }
             <div class="planned-body">
-                if draft.text.trim().is_empty() { <p class="planned-topic" dir="auto">{ title(draft) }</p> }
-                <>{ for captions }</>
+                if draft.is_story {
+                    <p class="planned-topic">{ texts.post_tile.story() }</p>
+                    <p class="sm muted">{ texts.post_tile.story_hint() }</p>
+                } else {
+                    if draft.text.trim().is_empty() { <p class="planned-topic" dir="auto">{ title(draft) }</p> }
+                    <>{ for captions }</>
+                }
             </div>
             <ChangeLines draft={draft.clone()} has_passed={has_passed && checks.is_some() && !props.lacks_word_lists} may_ask={props.may_ask} />
             if is_starting_point && is_ready {
