@@ -35,7 +35,7 @@ struct Design {
 }
 
 #[rustfmt::skip]
-const DESIGNS: [Design; 9] = [
+const DESIGNS: [Design; 10] = [
     Design { persona: Persona::Shop, post: None, size: CardSize::Portrait, photo: None, slides: &[
         ("figure", &[("label", ["Brew tip", "Kaffeetipp"]), ("figure", ["98%", "98 %"]), ("headline", ["of your coffee is water", "deines Kaffees sind Wasser"])]),
     ] },
@@ -64,6 +64,9 @@ const DESIGNS: [Design; 9] = [
     ] },
     Design { persona: Persona::Founder, post: Some("Buying from one farm"), size: CardSize::Square, photo: Some(Photo::Cherries), slides: &[
         ("headline", &[("headline", ["Why we bought a bad harvest", "Warum wir eine schwache Ernte kauften"])]),
+    ] },
+    Design { persona: Persona::Shop, post: Some("Subscriptions as a Story"), size: CardSize::Story, photo: Some(Photo::Bags), slides: &[
+        ("headline", &[("headline", ["Never run out again", "Nie wieder leere Dose"]), ("text", ["Subscribe, and skip or cancel at any time.", "Unser Abo: jederzeit pausieren oder kündigen."])]),
     ] },
 ];
 

@@ -16,12 +16,14 @@ pub(super) enum Extra {
     FollowersReply,
     /// Posted manually on Instagram.
     Reminder,
+    Story,
 }
 
 impl Builder {
     pub(super) fn options(&self, extra: Option<Extra>) -> Options {
         let values = match extra {
             None => Vec::new(),
+            Some(Extra::Story) => return Options::of_story(),
             Some(Extra::Poll(question, choices)) => vec![
                 (LinkedIn, "poll_question", Text(self.text(question))),
                 (LinkedIn, "poll", List(self.list(choices))),
