@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::backend::{call, use_action, use_query};
 use crate::components::{Button, Icon, Picture, To};
 use crate::frame::context::{Bound, Undoable, use_commands, use_frame};
-use crate::screens::Route;
+use crate::route::Route;
 use crate::state::keys::Cmd;
 
 impl Undoable for StoryAdded {
