@@ -99,6 +99,7 @@ mod start;
 mod started_again;
 #[cfg(target_os = "linux")]
 mod stay_awake;
+mod stories;
 mod switcher;
 mod system_input;
 mod teams;

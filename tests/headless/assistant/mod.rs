@@ -28,6 +28,7 @@ mod questions;
 mod real;
 mod sign_in;
 mod signed_in_apis;
+mod stories;
 mod suggestions;
 mod text_models;
 mod touched_drafts;

@@ -326,6 +326,15 @@ impl Gym {
         self.run(owner, "discard_planned_drafts", json!({ "posts": [other["post"]] }));
         self.run(owner, "explain_discard", json!({ "post": other["post"], "reason": "untrue" }));
         self.run(owner, "set_plan_settings", json!({ "persona": gym, "languages": ["en", "es"] }));
+
+        let facebook = ada::add_manual(owner.laptop, "facebook", "zenithhandle");
+        let personas = owner.laptop.ask("list_personas", json!({}));
+        let own = personas.as_array().unwrap().iter().find(|one| one["persona"]["id"] == gym).unwrap();
+        let mut text = own["persona"]["text"].clone();
+        text["accounts"].as_array_mut().unwrap().push(facebook.clone());
+        self.run(owner, "save_persona", json!({ "persona": gym, "text": text }));
+        let shared = self.run(owner, "create_post", json!({ "draft": draft("Rye zenithstory", &gym, &[&facebook]) }));
+        self.run(owner, "add_story", json!({ "post": shared["post"] }));
     }
 
     /// One rule makes an idea of a feed's item, and one a draft.

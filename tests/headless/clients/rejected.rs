@@ -27,6 +27,8 @@ const WITHOUT_A_ROW: &[&str] = &[
     answer_reel_question set_plan_settings",
     // They edit a draft and sign it off in the same way (`assistant/post_changes.rs`).
     "ask_for_change carry_out_changes accept_post_change",
+    // It makes a new post, which stops with its own (`assistant/stories.rs`).
+    "add_story get_story",
     // It takes only a draft without accounts, which can't go out.
     "assign_persona",
     // They leave out a post that has any obstacle, or read only what is past (`delivery/missed.rs`).

@@ -21,7 +21,7 @@ const UNSCOPED: &str = "
     list_comments find_emoji list_automation_problems dry_run_automation list_automation_recipes export_automation
     save_claude_bundle
     get_reply_form check_reply detect_language list_plugins detect_bursts read_video get_video_preview
-    get_reel get_subtitles get_video_tools get_ffmpeg
+    get_story get_reel get_subtitles get_video_tools get_ffmpeg
     encode_progress export_attachment get_video_frame get_teams team_sign_in_progress open_account prove_factor
     get_server_email get_client_guests
     get_machines get_team list_unsent list_invitations list_publishers list_devices list_present list_chains

@@ -81,6 +81,32 @@ fn photos_carousels_reels_and_stories_go_out_with_their_files_and_figures() {
 }
 
 #[test]
+fn a_posts_story_reaches_instagram_and_facebook_once_and_leaves_with_its_post() {
+    let f = Fixture::new(Service::Zernio);
+    let networks = [Network::Instagram, Network::Facebook];
+    f.server.state().channels = networks.to_vec();
+    let accounts = networks.map(|network| f.connect(network));
+    let content = with_files("Rye is back.", &[&f.image()], &json!({ "location": "42" }));
+    let post = ada::write(&f.app, &content, &[&accounts[0], &accounts[1]]);
+    ada::schedule(&f.app, &post, 1_800).unwrap();
+    for _ in 0..2 {
+        f.ask("add_story", json!({ "post": post }));
+        f.ask("sync_remote_schedule", json!({}));
+    }
+    until("all four are handed over", LONG, || (f.server.posts().len() == 4).then_some(()));
+    let stories = f.server.posts().into_iter().filter(|post| post.settings["contentType"] == "story");
+    let mut stories = Vec::from_iter(stories.map(|story| (story.channel, story.text, story.files.len())));
+    stories.sort();
+    assert_eq!(json!(stories), json!([["facebook", "", 1], ["instagram", "", 1]]));
+    assert_eq!(requests(&f, "POST", "/posts"), 4);
+
+    f.ask("unschedule_post", json!({ "post": post }));
+    f.ask("sync_remote_schedule", json!({}));
+    until("all are taken back", LONG, || f.server.posts().is_empty().then_some(()));
+    assert_follows_the_specification(&f);
+}
+
+#[test]
 fn a_post_with_files_is_handed_over_up_to_ninety_days_ahead() {
     let (f, account) = connected(Network::Instagram);
     let photo = f.image();
