@@ -103,6 +103,8 @@ pub(super) struct Usable {
     found: Option<WebsitePhoto>,
     /// Set if a post of these weeks shows it, a copy of it or a card with it.
     free_from: Option<Date>,
+    /// The owner took it for a later post in the past weeks, because the plan asked for it.
+    was_asked_for: bool,
 }
 
 impl Usable {
