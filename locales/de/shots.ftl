@@ -10,7 +10,6 @@ from-phone = Vom Handy senden
 step-take = Jedes Foto der Liste aufnehmen
 choose = Foto wählen oder ablegen: { $what }
 retake = Dieses Foto ersetzen: { $what }
-skip = Überspringen
 skip-named = Überspringen: { $what }
 skipped = Foto übersprungen
 on-post = Das Foto ist in seinem Beitrag

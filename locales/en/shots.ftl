@@ -16,7 +16,6 @@ step-take = Take each photo on the list
 choose = Choose or drop a photo: { $what }
 # $what (String)
 retake = Replace this photo: { $what }
-skip = Skip
 # $what (String)
 skip-named = Skip: { $what }
 skipped = Photo skipped

@@ -47,7 +47,7 @@ fn an_article_becomes_passages_over_two_weeks_which_only_its_own_posts_replace()
     let week = drafts(&scene.laptop);
     let [first, last] = [0, 2].map(|at| week[at]["at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap());
     assert!((9 * 24..14 * 24).contains(&last.duration_since(first).as_hours()), "{first} to {last}");
-    assert!(week[0]["topic"]["reason"].as_str().unwrap().contains("\nPhoto to take"));
+    assert_eq!(week[0]["topic"]["shot"], json!({ "what": "", "how": "An example of this from your own work" }));
     let held = || {
         Vec::from_iter(list(&scene.ask("get_week_schedule", json!({}))["held"]).iter().map(|one| one["hold"].clone()))
     };
@@ -100,7 +100,7 @@ fn a_capable_model_writes_from_captions_without_sentences_and_bad_input_stores_n
     assert_eq!(scene.ask("draft_piece", request)["written"], true);
     let draft = drafts(&scene.laptop).remove(0);
     assert_eq!(json!([draft["text"], draft["problems"]]), json!(["Bake with steam.", []]));
-    assert!(draft["topic"]["reason"].as_str().unwrap().ends_with("Photo to take: a jar on the sill"));
+    assert_eq!(draft["topic"]["shot"], json!({ "what": "a jar on the sill", "how": "" }));
 }
 
 #[test]

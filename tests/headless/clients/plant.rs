@@ -325,6 +325,8 @@ impl Gym {
         let other = planned.as_array().unwrap().iter().find(|draft| draft["post"] != pictured["post"]).unwrap();
         self.run(owner, "discard_planned_drafts", json!({ "posts": [other["post"]] }));
         self.run(owner, "explain_discard", json!({ "post": other["post"], "reason": "untrue" }));
+        let shot = owner.laptop.ask("list_shots", json!({ "persona": gym }))[0]["id"].take();
+        self.run(owner, "skip_shot", json!({ "persona": gym, "shot": shot }));
         self.run(owner, "set_plan_settings", json!({ "persona": gym, "languages": ["en", "es"] }));
 
         let facebook = ada::add_manual(owner.laptop, "facebook", "zenithhandle");

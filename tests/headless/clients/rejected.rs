@@ -21,7 +21,7 @@ const WITHOUT_A_ROW: &[&str] = &[
     // They edit a draft or move it through the mutations that the rows use.
     "answer_question import_answers replace_planned_draft discard_planned_drafts schedule_planned_drafts answer_suggested_name
     accept_proposal join_thread shorten_links reorder_instagram_grid render_card render_design next_design change_photo
-    make_reel remove_reel delete_service_originals
+    take_shot make_reel remove_reel delete_service_originals
     change_slide redraw_cards settle_merge settle_refused correct_outdated_post fix_plan_warning save_news delete_news add_account_to_drafts
     correct_item delete_note post_as_typed import_second_reading take_last_look confirm_plan_warning
     answer_reel_question set_plan_settings",

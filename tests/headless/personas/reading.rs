@@ -118,6 +118,7 @@ fn no_reading_command_shows_another_personas_part_of_the_sample() {
             "list_news",
             "list_notes",
             "list_post_changes",
+            "list_shots",
             "get_change_request",
             "get_dates",
             "preview_review",

@@ -14,6 +14,8 @@ use testkit::{Device, film, picture, suite, until};
 use super::upload::library;
 use super::{add_persona, bakery, schedule, text};
 use crate::ada::{self, ask};
+use crate::assistant::shots::{photo_on_card, plan_with_shots};
+use crate::computer::Computer;
 
 /// It exists only in the test's own network namespace.
 const ADDRESS: &str = "192.168.77.2";
@@ -131,6 +133,30 @@ fn a_phone_saves_a_carousel_copies_its_text_and_marks_it_as_posted_once() {
     laptop.clock.sleep_through(Duration::from_secs(15 * 60));
     assert_eq!(ask(&laptop, "get_phone_page", json!({ "page": page["page"] }))["state"], "expired");
     assert!(!is_listening(&page));
+}
+
+#[test]
+#[ignore = "full suite"]
+fn a_phone_takes_and_retakes_a_shot_for_its_post() {
+    if !is_in_own_network() {
+        return;
+    }
+    let laptop = Computer::new();
+    let week = plan_with_shots(&laptop);
+    let Some(browser) = phone_at(&ask(&laptop, "open_phone_upload", json!({ "shots": true }))) else { return };
+    inspect(&browser, "phone-shots");
+    let mut photos = Vec::new();
+    for seed in [1, 2] {
+        let path = laptop.folder.path().join(format!("image-{seed}.jpg"));
+        std::fs::write(&path, picture::jpeg(900, 1_200, seed)).unwrap();
+        browser.choose_files(".shot .camera input", &[path.as_path()]);
+        browser.see(&format!("Sent: {seed} / {seed}"));
+        browser.see("It’s on its post.");
+        browser.see("Retake");
+        photos.push(photo_on_card(&laptop, &week[0]));
+    }
+    assert!(photos.iter().all(Value::is_string) && photos[0] != photos[1], "{photos:?}");
+    inspect(&browser, "phone-shot-taken");
 }
 
 /// Photos of 12 megapixels, and a real clip whose media data goes on for [`CLIP_MEGABYTES`].

@@ -8,6 +8,8 @@ use testkit::{film, picture, until};
 use super::phone::{Answer, Phone};
 use super::{add_persona, bakery};
 use crate::ada::{Program, ask};
+use crate::assistant::shots::{BUN, LATER, photo_on_card, plan_with_shots, shots};
+use crate::computer::Computer;
 
 const PATIENCE: Duration = Duration::from_secs(30);
 
@@ -48,6 +50,44 @@ fn photos_and_clips_reach_one_personas_library_once_and_can_be_undone() {
         ask(&laptop, "undo", json!({ "undo": undo }));
     }
     assert_eq!(library(&laptop, &harbour).len(), 0);
+}
+
+#[test]
+fn each_shots_photo_lands_on_its_post_or_in_the_library_with_one_undo() {
+    let laptop = Computer::new();
+    let week = plan_with_shots(&laptop);
+    let listed = shots(&laptop);
+    let phone = Phone::scans(&laptop, "open_phone_upload", json!({ "shots": true }));
+    let page = phone.get("").text();
+    assert!(page.contains(BUN) && page.contains(LATER) && page.matches("capture=").count() == 3, "{page}");
+    let send = |shot: &Value, seed: u8| {
+        let bytes = picture::jpeg(900, 1_200, seed);
+        let length = bytes.len().to_string();
+        let head = [
+            ("method", "POST"),
+            ("path", "files"),
+            ("type", "image/*"),
+            ("name", "image.jpg"),
+            ("length", length.as_str()),
+            ("shot", shot["id"].as_str().unwrap()),
+        ];
+        phone.send(&phone.seal(&head, &Vec::from_iter(bytes.chunks(10_000)))).text()
+    };
+
+    assert_eq!(send(&listed[0], 1), "It’s on its post.");
+    let photo = photo_on_card(&laptop, &week[0]);
+    assert_eq!(ask(&laptop, "get_media", json!({ "media": photo }))["media"]["alt"], BUN);
+    let undo = phone.seen_from(&laptop)["received"]["undo"].take();
+    assert_eq!(undo.as_array().unwrap().len(), 1);
+    ask(&laptop, "undo", json!({ "undo": undo[0] }));
+    assert_eq!((photo_on_card(&laptop, &week[0]), shots(&laptop)), (Value::Null, listed.clone()));
+    laptop.call("get_media", json!({ "media": photo })).unwrap_err();
+
+    ask(&laptop, "discard_planned_drafts", json!({ "posts": [week[1]["post"]] }));
+    for (seed, shot) in (2..).zip(&listed[1..]) {
+        assert_eq!(send(shot, seed), "It’s in your library, for your next plan.");
+    }
+    assert_eq!(ask(&laptop, "list_photo_groups", json!({})), json!([]));
 }
 
 #[test]

@@ -21,7 +21,7 @@ use crate::frame::context::use_frame;
 use crate::frame::dialogs::use_door;
 use crate::later::{Later, Part};
 
-fn phone_glyph() -> Html {
+pub fn phone_glyph() -> Html {
     let path = "M8 3h8a1.500 1.500 0 0 1 1.500 1.500v15A1.500 1.500 0 0 1 16 21H8a1.500 1.500 0 0 1-1.500-1.500v-15A1.500 1.500 0 0 1 8 3zM11 18h2";
     html! { <svg class="glyph" viewBox="0 0 24 24" aria-hidden="true" focusable="false"><path d={path} /></svg> }
 }

@@ -38,6 +38,12 @@ pub struct Props {
     /// By default the chosen or only one. Otherwise the dialog asks.
     #[prop_or_default]
     pub persona: Option<PersonaId>,
+    /// The phone's page lists the photos to take.
+    #[prop_or_default]
+    pub shots: bool,
+    /// Stands below what has arrived.
+    #[prop_or_default]
+    pub children: Html,
     pub onclose: Callback<()>,
 }
 
@@ -53,7 +59,7 @@ pub fn UploadDialog(props: &Props) -> Html {
     }
     let personas = personas.data.unwrap_or_default();
     if persona.is_some() || personas.len() < 2 {
-        return html! { <Receiving {persona} onclose={props.onclose.clone()} /> };
+        return html! { <Receiving {persona} shots={props.shots} onclose={props.onclose.clone()}>{ props.children.clone() }</Receiving> };
     }
     let choices = personas.iter().map(|view| {
         let id = view.persona.id;
@@ -72,7 +78,7 @@ pub fn UploadDialog(props: &Props) -> Html {
 fn Receiving(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.manual;
-    let request = OpenPhoneUpload { persona: props.persona, ..OpenPhoneUpload::default() };
+    let request = OpenPhoneUpload { persona: props.persona, shots: props.shots, ..OpenPhoneUpload::default() };
     let served = use_served(Purpose::Upload(request), true);
     let received = served.page().map(|page| page.received.clone()).unwrap_or_default();
     let added = received.photos + received.videos.len();
@@ -90,11 +96,13 @@ fn Receiving(props: &Props) -> Html {
     let footer = html! {
         <Button id="upload-done" look={Look::Go} busy={is_arriving} onclick={onclose.reform(|_: MouseEvent| ())}>{ t.finish() }</Button>
     };
-    let steps = vec![t.step_choose().to_owned(), t.step_wait().to_owned()];
+    let first_step = if props.shots { texts.shots.step_take() } else { t.step_choose() };
+    let steps = vec![first_step.to_owned(), t.step_wait().to_owned()];
     html! {
         <Dialog open=true class="phone-dialog" title={t.upload_title()} sticky={is_arriving} warning={t.upload_running()} {onclose} {footer}>
             <PhonePanel {served} title={t.from_phone()} {steps} />
             { arrivals(texts, &received) }
+            { props.children.clone() }
         </Dialog>
     }
 }

@@ -134,15 +134,15 @@ fn doubts(draft: &PlannedDraftView, open: &[&PlanWarning], texts: &'static Texts
     doubts
 }
 
-struct DropZone {
-    is_over: bool,
-    ondragover: Callback<DragEvent>,
-    ondragleave: Callback<DragEvent>,
-    ondrop: Callback<DragEvent>,
+pub(super) struct DropZone {
+    pub is_over: bool,
+    pub ondragover: Callback<DragEvent>,
+    pub ondragleave: Callback<DragEvent>,
+    pub ondrop: Callback<DragEvent>,
 }
 
 #[hook]
-fn use_drop_zone(onfile: Option<Callback<File>>) -> DropZone {
+pub(super) fn use_drop_zone(onfile: Option<Callback<File>>) -> DropZone {
     let is_over = use_state_eq(|| false);
     let set_over = is_over.setter().to_callback();
     let is_open = onfile.is_some();

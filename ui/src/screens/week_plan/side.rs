@@ -1,5 +1,7 @@
 //! The column beside the month: gift days, ideas and photos to take. Where there is no room, it opens over the posts.
 
+mod shots;
+
 use domain::id::PersonaId;
 use jiff::civil::Date;
 use yew::prelude::*;
@@ -47,7 +49,7 @@ pub fn Side(props: &Props) -> Html {
             }
             // gift days
             <super::ideas::IdeasPanel persona={props.persona} may_edit={props.may_edit} />
-            // photos to take
+            if props.may_edit { <shots::ShotsPanel persona={props.persona} /> }
         </aside>
     }
 }

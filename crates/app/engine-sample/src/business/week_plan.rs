@@ -4,6 +4,7 @@
 
 use domain::assist::Source;
 use domain::document::Write;
+use domain::document::photo_to_take::{PhotoToTake, Shot};
 use domain::document::planned_draft::TopicKind::{Article, Audience, Campaign, Fact, TopPost, Trend};
 use domain::document::planned_draft::{PictureKind, PlannedDraft, Proposal, Topic, TopicKind};
 use domain::document::post_wish::{Asker, PostWish, Wish};
@@ -72,9 +73,28 @@ const WEEK: [Planned; 7] = [
         text: ["Did you know we’re open on Sunday? From 10 am to 4 pm, with the window seat and no hurry.", "Wusstest du, dass wir auch am Sonntag da sind? Von 10 bis 16 Uhr, mit Fensterplatz und ohne Eile."] },
 ];
 
+/// What to show, and how: for the draft without a photo.
+#[rustfmt::skip]
+const SHOT: [Both; 2] = [["A bag of Huila beside a cup", "Ein Beutel Huila neben einer Tasse"], ["From above, by the window", "Von oben, am Fenster"]];
+#[rustfmt::skip]
+const LATER_SHOTS: [[Both; 2]; 2] = [
+    [["A barista at the machine", "Barista an der Maschine"], ["Looking at you, from the waist up", "Mit Blick zu Ihnen, ab der Hüfte"]],
+    [["Beans leaving the roaster", "Bohnen frisch aus dem Röster"], ["Close up, without flash", "Aus der Nähe, ohne Blitz"]],
+];
+
 impl Builder {
+    fn shot(&self, [what, how]: [Both; 2]) -> Shot {
+        Shot { what: self.text(what), how: self.text(how) }
+    }
+
     pub(super) fn add_week_plan(&mut self) -> Result<(), Reject> {
         self.act_as(Person::Me);
+        for shot in LATER_SHOTS {
+            let body =
+                PhotoToTake { persona: Some(Persona::Shop.id()), shot: self.shot(shot), ..PhotoToTake::default() };
+            let write = Write::edit(body.id().ok_or(Reject::NotFound)?, &body, None);
+            self.history.step(plus(self.now, -30 * HOUR_S), Mutation::WriteDocument(write))?;
+        }
         (FIRST_DAY..).zip(&WEEK).try_for_each(|(day, planned)| self.add_planned(day, planned))
     }
 
@@ -99,8 +119,18 @@ impl Builder {
         let (origin, reason) = (self.text(planned.origin), self.text(planned.reason));
         let is_passage = WEEK.last().is_some_and(|last| last.title == planned.title);
         let is_general = planned.kind == TopPost;
+        let shot = planned.photos.is_empty().then(|| self.shot(SHOT));
         let proposal = Proposal {
-            topic: Topic { kind: planned.kind, source, origin, reason, is_passage, is_general, ..Topic::default() },
+            topic: Topic {
+                kind: planned.kind,
+                source,
+                origin,
+                reason,
+                is_passage,
+                is_general,
+                shot,
+                ..Topic::default()
+            },
             text: proposed.base.words(),
             hash: Proposal::hash_of(&proposed),
             picture: Some(if Self::has_card(&post) { PictureKind::Card } else { PictureKind::Photo }),

@@ -71,7 +71,7 @@ pub const UNRELATED: &str = "
     abandon_video encode_video cancel_encode import_attachment save_video_frame add_media fit_image fit_photo edit_media
     edit_video save_subtitles import_subtitles save_caption_file transcribe_video change_video_tools set_ffmpeg
     read_photo add_photos move_photo describe_photos suggest_photo_line discard_photo_group
-    watch_photo_folder check_photo_folder
+    watch_photo_folder check_photo_folder take_shot skip_shot
     save_look render_design next_design change_photo change_slide redraw_cards make_reel cancel_reel remove_reel import_sound
     edit_photo render_card make_carousel split_into_slides save_card_template delete_card_template
     assign_persona keep_items_private choose_persona save_persona_brand import_reply_image

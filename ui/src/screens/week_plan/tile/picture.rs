@@ -191,7 +191,7 @@ fn panel(which: Panel, shown: &Shown<'_>, anchor: NodeRef, changer: &Changer) ->
             let onremove = may_remove.then(|| onpick.reform(|()| None));
             let onall = changer.open.reform(|()| Some(Panel::AllPhotos));
             let onfile = changer.callback(Changer::use_file);
-            html! { <Photos {persona} current={shown.photo} shot={shown.shot.map(|shot| AttrValue::from(shot.to_owned()))} {anchor} onpick={onpick.reform(Some)} {onfile} {onall} {onframe} {onremove} {onclose} /> }
+            html! { <Photos {persona} current={shown.photo} shot={shown.shot.map(|shot| AttrValue::from(changer.toaster.texts.shots.suggestion(shot)))} {anchor} onpick={onpick.reform(Some)} {onfile} {onall} {onframe} {onremove} {onclose} /> }
         }
         (Panel::AllPhotos, _) => html! { <PhotoPicker persona={Some(persona)} {may_remove} {onpick} {onclose} /> },
         (Panel::Words, Some((_, slide))) => {
@@ -263,7 +263,8 @@ pub fn use_pictures(draft: &PlannedDraftView, stored: Option<&PostView>, may_edi
     use_commands(bound.filter(|_| is_current).collect());
 
     let onclick = edit_words.as_ref().or(pick.as_ref()).map(|run| run.reform(|_: MouseEvent| ()));
-    let shot = draft.topic.reason.lines().nth(1).filter(|_| photo.is_none() && !draft.edited);
+    let shot = draft.topic.shot.as_ref().filter(|_| photo.is_none() && !draft.edited);
+    let shot = shot.map(|shot| if shot.what.is_empty() { shot.how.as_str() } else { shot.what.as_str() });
     let shown = Shown { media, card, photo, shot };
     let is_busy = changer.action.is_busy() || cards.previous;
     let frame = html! {
