@@ -35,7 +35,7 @@ fn a_story_is_added_in_one_action_from_the_palette_and_from_the_editor() {
     window.press(&["z"]);
     shows(window, ".planned-post", 1);
 
-    window.show(&format!("#/posts/{}", post.as_str().unwrap()), "#add-story");
+    window.show(&format!("#/compose/{}", post.as_str().unwrap()), "#add-story");
     by_id(window, "add-story").click();
     shows(window, "#story-row img", 1);
     inspect(window, "story-row");

@@ -5,7 +5,7 @@ use contract::stories::{AddStory, GetStory, StoryAdded, StoryOfPost};
 use domain::id::PostId;
 use domain::post::PostStatus;
 use domain::schedule::Schedule;
-use ui_state::screens::week_plan::STORY_IN_COMPOSE;
+use ui_state::screens::looks::STORY_IN_COMPOSE;
 use yew::prelude::*;
 
 use crate::backend::{call, use_action, use_query};

@@ -7,9 +7,10 @@ use contract::week_plan::PlannedDraftView;
 use domain::document::client_decisions::ClientState;
 use domain::id::PostId;
 use domain::post::PostStatus;
+use ui_state::screens::looks::STORY;
+use ui_state::screens::week_plan::EDIT;
 use ui_state::screens::week_plan::calendar::title;
 use ui_state::screens::week_plan::caption::{Place, texts_of};
-use ui_state::screens::week_plan::{EDIT, STORY};
 use web_sys::File;
 use yew::prelude::*;
 

@@ -13,6 +13,8 @@ use crate::screens::Route;
 pub const ANOTHER_DESIGN: Shortcut = Shortcut::new(Route::WeekPlan, "d", |t| t.looks.another_design());
 pub const CHANGE_PHOTO: Shortcut = Shortcut::new(Route::WeekPlan, "f", |t| t.looks.change_photo());
 pub const EDIT_WORDS: Shortcut = Shortcut::new(Route::WeekPlan, "w", |t| t.post_tile.edit_words());
+pub const STORY: Shortcut = Shortcut::new(Route::WeekPlan, "s", |t| t.post_tile.also_as_story());
+pub const STORY_IN_COMPOSE: Shortcut = Shortcut::new(Route::Compose, "", |t| t.post_tile.also_as_story());
 pub const NEXT_SLIDE: Shortcut = Shortcut::new(Route::WeekPlan, ".", |t| t.post_tile.next_slide());
 pub const PREVIOUS_SLIDE: Shortcut = Shortcut::new(Route::WeekPlan, ",", |t| t.post_tile.previous_slide());
 
