@@ -21,6 +21,7 @@ struct Case {
     font: String,
     logo: Option<String>,
     photo: Option<String>,
+    more_photos: Vec<String>,
     /// The left, top, right and bottom of the photo's subject, from 0 to 1.
     subject: Option<[f32; 4]>,
     template: String,
@@ -46,6 +47,8 @@ fn main() -> Result<(), Box<dyn Error>> {
         let logo = case.logo.as_ref().map(picture).transpose()?;
         let photo = case.photo.as_ref().map(picture).transpose()?;
         let photo = photo.map(|picture| Photo { picture: picture.marked(case.subject), full_size: None });
+        let more = case.more_photos.iter().map(|path| Ok(Photo { picture: picture(path)?, full_size: None }));
+        let more_photos = more.collect::<Result<Vec<_>, Box<dyn Error>>>()?;
         let brand =
             &Brand { name: case.name, logo, colors: case.colors, font: Font::Family(case.font), ..Brand::default() };
         let layout = case.backdrop.then_some(Layout::Backdrop);
@@ -67,6 +70,7 @@ fn main() -> Result<(), Box<dyn Error>> {
                     template,
                     fields: &case.fields,
                     photo: photo.as_ref(),
+                    more_photos: &more_photos,
                     brand,
                     headline_font: None,
                     size,

@@ -37,6 +37,33 @@ impl Canvas {
         }
     }
 
+    /// As [`Self::shade`], with an opacity for each pixel's x and y.
+    pub fn tint(&mut self, [red, green, blue]: Rgb, opacity: impl Fn(f32, f32) -> f32) {
+        for (y, row) in self.rows().enumerate() {
+            for (x, pixel) in row.iter_mut().enumerate() {
+                blend(pixel, [red, green, blue, (opacity(x as f32, y as f32) * 255.0) as u8]);
+            }
+        }
+    }
+
+    /// Makes squares of this `side` lighter or darker by up to `strength`, the same way each time.
+    pub fn grain(&mut self, strength: u8, side: usize) {
+        for (y, row) in self.rows().enumerate() {
+            let mut state = ((y / side) as u32).wrapping_add(1).wrapping_mul(0x9E37_79B9);
+            for pixels in row.chunks_mut(side) {
+                state ^= state << 13;
+                state ^= state >> 17;
+                state ^= state << 5;
+                let shift = ((state >> 8) % (2 * u32::from(strength) + 1)) as i8 - strength as i8;
+                for [red, green, blue, _] in pixels {
+                    for channel in [red, green, blue] {
+                        *channel = channel.saturating_add_signed(shift);
+                    }
+                }
+            }
+        }
+    }
+
     /// Copies an image with its top left corner to this pixel, and rounds its corners.
     pub fn image(&mut self, image: &DynamicImage, left: i32, top: i32, radius: f32) {
         let channels = usize::from(image.color().channel_count());

@@ -34,7 +34,7 @@ use self::picture::Encoding;
 pub use self::picture::Picture;
 pub use self::points::split_by_point;
 pub use self::split::{SlideText, TooLong, split};
-pub use self::template::{Field, FieldKind, Template, template, templates};
+pub use self::template::{Field, FieldKind, Template, all_templates, template, templates, templates_of_several_photos};
 
 /// Red, green and blue.
 pub type Rgb = [u8; 3];

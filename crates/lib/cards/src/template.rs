@@ -76,11 +76,27 @@ static BUILT_IN: [Template; 11] = [
     Template { id: "carousel_last", fields: &[text("headline", 70).required(), text("text", 140), ACTION] },
 ];
 
-/// In the order of a gallery, with the plainest first.
+static OF_SEVERAL_PHOTOS: [Template; 2] = [
+    Template {
+        id: "before_after",
+        fields: &[text("headline", 60).required(), line("before", 20).required(), line("after", 20).required()],
+    },
+    Template { id: "collage", fields: &[text("headline", 60).required(), text("text", 80)] },
+];
+
+/// Those that show at most one photo, in the order of a gallery, with the plainest first.
 pub fn templates() -> &'static [Template] {
     &BUILT_IN
 }
 
+pub fn templates_of_several_photos() -> &'static [Template] {
+    &OF_SEVERAL_PHOTOS
+}
+
+pub fn all_templates() -> impl Iterator<Item = &'static Template> {
+    BUILT_IN.iter().chain(&OF_SEVERAL_PHOTOS)
+}
+
 pub fn template(id: &str) -> Option<&'static Template> {
-    BUILT_IN.iter().find(|template| template.id == id)
+    all_templates().find(|template| template.id == id)
 }

@@ -4,6 +4,7 @@ use shaping::Area;
 
 use super::block::{Block, Pen};
 use super::column::Manner;
+use super::display::SMALL_LINE;
 use super::faces::Role;
 use super::sheet::Sheet;
 use super::words::Emblem;
@@ -19,7 +20,12 @@ const GAP: f32 = 48.0;
 
 impl Sheet<'_> {
     pub fn write_alone(&mut self, area: Area, manner: Manner) {
-        let manner = Manner { text_size_max: if self.words.step.is_some() { 66.0 } else { 60.0 }, ..manner };
+        let text_size_max = match self.words.step {
+            Some(_) => 66.0,
+            None if self.is_display() => SMALL_LINE,
+            None => 60.0,
+        };
+        let manner = Manner { text_size_max, ..manner };
         let need = self.need(area.width, HEADLINE_MIN).or_else(|| self.need(area.width, HEADLINE_MIN * 0.7));
         let spare = area.height - need.unwrap_or(area.height);
         let Some(emblem) = self.words.emblem() else {

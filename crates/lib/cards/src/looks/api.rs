@@ -72,6 +72,8 @@ pub struct Card<'a> {
     pub template: &'a Template,
     pub fields: &'a Fields,
     pub photo: Option<&'a Photo>,
+    /// Up to three, which share the card with `photo`. The fields `before` and `after` label the first two.
+    pub more_photos: &'a [Photo],
     /// An empty name and a missing logo are left out. [`Font::Bundled`] and an empty family are the look's own.
     pub brand: &'a Brand,
     /// By default the brand's font.
@@ -89,7 +91,7 @@ pub struct Drawn {
     pub next: Design,
 }
 
-/// Where the photo was drawn. Each box is its left, top, right and bottom, from 0 to 1.
+/// Where the first photo was drawn. Each box is its left, top, right and bottom, from 0 to 1.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct PhotoPlace {
     pub layout: Layout,

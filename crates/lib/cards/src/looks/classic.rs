@@ -115,6 +115,7 @@ impl Style for Classic {
             page = safe.inset(92.0);
             sheet.fill(notched(page.inset(-20.0), 40.0), tone.ground);
         }
+        sheet.grain();
         border(sheet, page, tone);
         let [metal, ..] = tone.art;
         let (x, _) = centre(page);
@@ -133,7 +134,6 @@ impl Style for Classic {
         let slot_top = if plan.side == Side::Top { strip.y + outer } else { strip.bottom() - outer - 76.0 };
         match plan.layout {
             Layout::Full => {
-                sheet.photo(plan, 0.0);
                 let plate = around(centre(words), words.width + 120.0, words.height + 100.0);
                 sheet.fill(notched(plate, 26.0), tone.ground);
                 sheet.stroke(notched(plate.inset(14.0), 26.0), metal, 2.0);
@@ -141,7 +141,6 @@ impl Style for Classic {
                 return sheet.swipe((plate.right() - 14.0, plate.bottom() - 14.0), tone);
             }
             Layout::Split => {
-                sheet.photo(plan, 0.0);
                 let seam = match plan.side.is_beside() {
                     true => around(plan.seam(), 6.0, plan.frame.height),
                     false => around(plan.seam(), plan.frame.width, 6.0),

@@ -87,6 +87,10 @@ impl Style for Clean {
         }
     }
 
+    fn tile_radius(&self) -> Option<f32> {
+        Some(RADIUS - 16.0)
+    }
+
     fn chip(&self, area: Area) -> Shape {
         rounded(area, 22.0)
     }
@@ -118,9 +122,11 @@ impl Style for Clean {
             let y = tile.bottom() - 1.0;
             sheet.fill(rounded(tile, RADIUS + 12.0), tone.ground);
             sheet.fill(polygon([(x - 130.0, y), (x, y), (x, y + 80.0)]).filter(|_| is_spoken), tone.ground);
+            sheet.grain();
             sheet.write_alone(tile.inset(60.0), sheet.manner(tone));
         } else {
             rings(sheet);
+            sheet.grain();
             sheet.write_alone(between(strip.x, tile.y + 32.0, strip.right(), tile.bottom()), sheet.manner(tone));
         }
         sheet.footer(strip, sheet.tone);
@@ -132,16 +138,12 @@ impl Style for Clean {
         let frame = plan.frame;
         match plan.layout {
             Layout::Full => {
-                sheet.photo(plan, 0.0);
                 let tile = around(centre(words), words.width + 88.0, words.height + 72.0);
                 sheet.fill(rounded(tile, RADIUS - 8.0), tone.ground);
                 sheet.write(words, sheet.manner(tone));
                 return sheet.swipe((tile.right() - 20.0, tile.bottom() - 14.0), tone);
             }
-            Layout::Split => {
-                sheet.photo(plan, 0.0);
-                sheet.fill(rounded_off(plan), tone.ground);
-            }
+            Layout::Split => sheet.fill(rounded_off(plan), tone.ground),
             Layout::Backdrop => {
                 sheet.write_alone(words, sheet.manner(tone));
                 return sheet.footer(around(centre(strip), strip.width, 80.0), tone);

@@ -77,6 +77,11 @@ impl<'a> Source<'a> {
         Self { heart: (share < 1.0).then(|| self.heart(share.max(MOST_OF_IT), share)), ..self }
     }
 
+    /// As [`Self::trimmed`], for one of several photos, whose subject may lose as much of its width.
+    pub fn trimmed_evenly(self, share: f32) -> Self {
+        Self { heart: (share < 1.0).then(|| self.heart(share, share)), ..self }
+    }
+
     /// See [`Subject::heart`]. In a wide photo people stand side by side, so they keep their width.
     pub fn heart(&self, across: f32, down: f32) -> Region {
         let least = if self.is_cut_out() { MOST_OF_IT } else { 0.0 };

@@ -113,6 +113,9 @@ impl Style for Editorial {
             page = safe.inset(40.0);
             sheet.fill(rectangle(page), tone.ground);
         }
+        let [glow, ..] = tone.art;
+        sheet.glow(page, glow, tone);
+        sheet.grain();
         let left = MARGIN + page.x / 2.0;
         let masthead = between(left, page.y + 52.0, safe.width - left, page.y + 148.0);
         let rule = masthead.bottom() + 22.0;
@@ -136,13 +139,13 @@ impl Style for Editorial {
                 Side::Bottom => Area { height: y + plan.frame.height * 0.2, ..card },
             };
             sheet.fill(rectangle(area), band);
+            sheet.photo(plan, 0.0);
         }
         if plan.layout == Layout::Backdrop {
             sheet.stroke(rectangle(plan.panel.inset(40.0)), tone.ink, 2.0);
             sheet.write_alone(words, sheet.manner(tone));
             return sheet.footer(around(centre(strip), strip.width, 76.0), tone);
         }
-        sheet.photo(plan, 0.0);
         if plan.layout == Layout::Full {
             let mut lean = 0.0;
             if let Some(ground) = sheet.darken_below(plan) {

@@ -126,6 +126,11 @@ impl Headline {
         headline
     }
 
+    /// Sets it on more lines only if they are much larger.
+    pub fn prefer_lines(&mut self, most: usize) {
+        self.ways.iter_mut().filter(|way| way.lines.len() > most).for_each(|way| way.merit *= 0.45);
+    }
+
     pub fn field(&self) -> &'static str {
         self.field
     }

@@ -12,9 +12,11 @@ mod classic;
 mod clean;
 mod column;
 mod crop;
+mod display;
 mod editorial;
 mod faces;
 mod headline;
+mod mosaic;
 mod oklch;
 mod palette;
 mod plan;
@@ -51,19 +53,28 @@ pub fn draw(card: &Card<'_>) -> Result<Drawn, Error> {
     let (faces, headlines) = if words::is_long(&content) { style.calm() } else { (style.faces(), style.headlines()) };
     let setter = Typesetter::new(card, faces, &content.all_text(), &mut findings);
     let mut setter = setter.ok_or_else(|| Error::Encode("a bundled font is damaged".to_owned()))?;
-    let words = Words::new(card, content, &mut setter, headlines);
+    let mut words = Words::new(card, content, &mut setter, headlines);
+    if card.photo.is_none() && card.slide.is_none() {
+        words.prefer_few_lines();
+    }
     let mut sheet = Sheet::new(card, style, &words, setter).ok_or(Error::Size)?;
 
     let variation = card.design.variation.wrapping_add(1);
     let mut next = Design { layout: None, variation, framing: None, ..card.design.clone() };
     let mut photo = None;
     if let Some(source) = card.photo.map(Source::new) {
-        let (plan, next_layout) = plan::choose(&mut sheet, source, card.design);
-        if plan.layout == Layout::Backdrop {
-            sheet.lay_backdrop(&plan);
-        }
-        style.with_photo(&mut sheet, &plan);
-        next.layout = Some(next_layout);
+        let plan = if card.more_photos.is_empty() {
+            let (plan, next_layout) = plan::choose(&mut sheet, source, card.design);
+            if plan.layout == Layout::Backdrop {
+                sheet.lay_backdrop(&plan);
+            }
+            sheet.lay_photo(&plan);
+            style.with_photo(&mut sheet, &plan);
+            next.layout = Some(next_layout);
+            plan
+        } else {
+            mosaic::draw(&mut sheet, source, card.more_photos, card.design)
+        };
         photo = Some(PhotoPlace {
             layout: plan.layout,
             frame: part(sheet.area, plan.frame),

@@ -22,6 +22,10 @@ const BACKDROP_PARTS: [Framing; 3] = [
 ];
 /// The share of a card's height that a panel on its photo may take.
 const PANEL_MAX: f32 = 0.42;
+/// The share of a card that the words beside several photos may take.
+const SEVERAL_PANEL_MAX: f32 = 0.38;
+/// The least share that one of several photos keeps of its subject.
+const TILE_KEPT_MIN: f32 = 0.45;
 /// The share of a card that a photo beside the words gets, unless its shape or their length forbids it.
 const PHOTO_USUAL: f32 = 0.58;
 /// It gets less only if no crop allows this much, or the words can't do with the rest.
@@ -45,7 +49,7 @@ const NARROW_COLUMN_MAX: f32 = 900.0;
 /// The share of a panel's width that each of its side margins may take.
 const SIDES_MAX: f32 = 0.135;
 /// The share of a story's top margin that the app's header covers for certain.
-const HEADER_SHARE: f32 = 0.4;
+pub const HEADER_SHARE: f32 = 0.4;
 /// A story fills the screen, and has room for a larger headline.
 const STORY_SCALE: f32 = 1.2;
 /// One card in so many gets another layout than its photo suggests, so that a week of similar photos varies.
@@ -176,6 +180,37 @@ pub fn choose<'a>(sheet: &mut Sheet<'_>, source: Source<'a>, design: &Design) ->
     let layouts = || suitable.iter().map(|plan| plan.layout);
     let next = layouts().skip_while(|layout| *layout != plan.layout).nth(1).or(layouts().next());
     (plan, next.unwrap_or(Layout::Inset))
+}
+
+/// Leaves the words of a card with several photos no more room than they need. Its frame is for all of the photos.
+pub fn for_several<'a>(sheet: &mut Sheet<'_>, source: Source<'a>, design: &Design) -> Plan<'a> {
+    let mut planner = Planner { sheet, source, is_bound_to_subject: true, is_flipped: design.variation % 4 == 3 };
+    let safe = planner.sheet.safe;
+    let Division { side, panel, frame, clear } = if planner.sheet.is_wide() {
+        let [side, _] = planner.beside();
+        planner.split_at(side, safe.width * SEVERAL_PANEL_MAX)
+    } else {
+        let side = if planner.is_flipped && !planner.sheet.is_story() { Side::Top } else { Side::Bottom };
+        let setting = if safe.height > safe.width { MODEST } else { TIGHT };
+        let need = planner.need(Layout::Split, safe.width, setting).unwrap_or(f32::MAX);
+        planner.split_at(side, need.min(safe.height * SEVERAL_PANEL_MAX))
+    };
+    Plan { source, layout: Layout::Split, side, panel, frame, clear, image: frame, kept: 1.0 }
+}
+
+impl<'a> Plan<'a> {
+    /// One of several photos in its own frame, with as much of its subject as that holds, and the share that is kept. A subject
+    /// that would lose too much gets a smaller frame instead, and a share of 0.
+    pub fn tile(&self, source: Source<'a>, frame: Area, clear: Area) -> (Self, f32) {
+        let holding = |kept: f32| Some((source.trimmed_evenly(kept).holding(frame, clear, SCALE_MAX)?, kept));
+        match KEPT.into_iter().filter(|kept| *kept >= TILE_KEPT_MIN).find_map(holding) {
+            Some((image, kept)) => (Self { source, frame, clear, image, kept, ..*self }, kept),
+            None => {
+                let (frame, image) = source.framed(clear, SCALE_MAX);
+                (Self { source, frame, clear: frame, image, ..*self }, 0.0)
+            }
+        }
+    }
 }
 
 struct Planner<'a, 'sheet, 'card> {

@@ -5,6 +5,7 @@ use shaping::Area;
 use super::api::Layout;
 use super::block::{Block, Pen, Text};
 use super::column::Manner;
+use super::display::Banded;
 use super::faces::{Face, Faces, Role, Typesetter};
 use super::headline::Tape;
 use super::oklch::{legible, oklch};
@@ -140,7 +141,18 @@ impl Style for Poster {
         let tone = sheet.tone;
         let words = between(MARGIN + 10.0, safe.y + 80.0, safe.width - MARGIN - 10.0, safe.bottom() - 200.0);
         dots(sheet);
-        sheet.write_alone(words, sheet.manner(tone));
+        if sheet.is_display() {
+            let Banded { block, top, band } = sheet.set_banded(words.inset(12.0), tone.on_patch);
+            sheet.turned(SLANT, centre(words), |sheet| {
+                sheet.fill(
+                    band.and_then(|band| rectangle(around(centre(band), 1.2 * band.width, band.height))),
+                    tone.patch,
+                );
+                sheet.draw(block, words.x + 12.0, top);
+            });
+        } else {
+            sheet.write_alone(words, sheet.manner(tone));
+        }
         if sheet.composition(2) == 0 || sheet.slide.is_some() {
             sheet.footer(between(MARGIN, safe.bottom() - 156.0, safe.width - MARGIN, safe.bottom() - 56.0), tone);
         } else {
@@ -153,7 +165,6 @@ impl Style for Poster {
         let (words, strip) = plan.divided(self.padding(plan.layout));
         match plan.layout {
             Layout::Full => {
-                sheet.photo(plan, 0.0);
                 let dark = sheet.palette.dark;
                 let [stressed, plain, ink] = dark.art;
                 let align = if sheet.setter.is_right_to_left { 1.0 } else { 0.0 };
@@ -162,7 +173,6 @@ impl Style for Poster {
                 sheet.swipe((sheet.area.width - 70.0, centre(strip).1 - 12.0), dark);
             }
             Layout::Split => {
-                sheet.photo(plan, 0.0);
                 let (x, y) = plan.seam();
                 let inwards = if matches!(plan.side, Side::Bottom | Side::Right) { 27.0 } else { -27.0 };
                 if plan.side.is_beside() {

@@ -6,6 +6,7 @@ use tiny_skia::{
     ColorU8, FillRule, FilterQuality, IntSize, Paint, Pattern, Pixmap, PixmapPaint, Rect, SpreadMode, Transform,
 };
 
+use super::api::Layout;
 use super::backdrop;
 use super::block::{Block, Mark, Pen, Text};
 use super::column::{Column, Manner, TEXT_BY_PHOTO};
@@ -284,6 +285,13 @@ impl<'a> Sheet<'a> {
         let [left, top, ..] = self.pixels(plan.frame);
         if let Some(image) = self.cropped(plan) {
             self.canvas.image(&image, left, top, radius * self.scale);
+        }
+    }
+
+    /// The photo of a layout in which it runs to the card's edges.
+    pub fn lay_photo(&mut self, plan: &Plan<'_>) {
+        if matches!(plan.layout, Layout::Full | Layout::Split) {
+            self.photo(plan, 0.0);
         }
     }
 

@@ -5,6 +5,7 @@ use tiny_skia::Transform;
 
 use super::api::Layout;
 use super::block::{Block, Pen};
+use super::display::Banded;
 use super::faces::{Face, Faces, Role, Typesetter};
 use super::oklch::{Oklch, legible, oklch};
 use super::palette::{Palette, Seeds, Tone};
@@ -104,6 +105,10 @@ impl Style for Soft {
         22.0
     }
 
+    fn tile_radius(&self) -> Option<f32> {
+        Some(52.0)
+    }
+
     fn chip(&self, area: Area) -> Shape {
         rounded(area, 48.0)
     }
@@ -144,17 +149,34 @@ impl Style for Soft {
             sheet.fill(hill(card, safe.y + safe.height * 0.55, 40.0, 3.4), tone.soft);
             sheet.fill(hill(card, y - 10.0, 20.0, 2.6), honey);
             sheet.fill(hill(card, y + 10.0, 16.0, 0.5), own);
+            sheet.grain();
             sheet.footer(top, tone);
             sheet.write_alone(between(MARGIN, top.bottom() + 48.0, safe.width - MARGIN, y - 56.0), sheet.manner(tone));
+        } else if sheet.composition(2) == 0 && sheet.is_display() {
+            let foot = sheet.palette.against(tone);
+            let y = safe.bottom() - 180.0;
+            let words = between(MARGIN - 16.0, safe.y + 70.0, safe.width - MARGIN + 16.0, y - 60.0);
+            let Banded { block, top: first, band } =
+                sheet.set_banded(words, legible(sheet.palette.dark.ground, honey, 4.6));
+            if let Some(band) = band {
+                sheet.fill(hill(card, band.y, 16.0, 0.4), honey);
+                sheet.fill(hill(card, band.bottom(), 16.0, 1.3), tone.ground);
+            }
+            sheet.fill(hill(card, y, 20.0, 2.4), foot.ground);
+            sheet.grain();
+            sheet.draw(block, words.x, first);
+            sheet.footer(Area { y: y + 46.0, ..top }, foot);
         } else if sheet.composition(2) == 0 {
             let foot = sheet.palette.against(tone);
             let y = safe.bottom() - 200.0;
             sheet.fill(hill(card, y - 50.0, 30.0, 3.3), honey);
             sheet.fill(hill(card, y + 10.0, 20.0, 2.4), foot.ground);
+            sheet.grain();
             sheet.write_alone(between(MARGIN, safe.y + 90.0, safe.width - MARGIN, y - 130.0), sheet.manner(tone));
             sheet.footer(Area { y: y + 62.0, ..top }, foot);
         } else {
             sheet.fill(pebble(safe.inset(36.0), 4.2, 0.014, 5), tone.soft);
+            sheet.grain();
             let side = MARGIN + 24.0;
             let strip = between(280.0, safe.bottom() - 200.0, safe.width - 280.0, safe.bottom() - 104.0);
             sheet.write_alone(between(side, safe.y + 150.0, safe.width - side, strip.y - 30.0), sheet.manner(tone));
@@ -168,7 +190,6 @@ impl Style for Soft {
         let (words, strip) = plan.divided(self.padding(plan.layout));
         match plan.layout {
             Layout::Full => {
-                sheet.photo(plan, 0.0);
                 let stone = around(centre(words), words.width + 190.0, words.height + 112.0);
                 sheet.fill(pebble(moved(stone, 12.0, 12.0), 4.2, 0.014, 2), honey);
                 sheet.fill(pebble(stone, 4.2, 0.014, 5), tone.ground);
@@ -176,7 +197,6 @@ impl Style for Soft {
                 return sheet.swipe((stone.right() - 40.0, stone.bottom() - 20.0), tone);
             }
             Layout::Split => {
-                sheet.photo(plan, 0.0);
                 sheet.fill(wave(plan, -13.0, 9.0, 0.4), honey);
                 sheet.fill(wave(plan, -3.0, 7.0, 1.3), tone.ground);
             }

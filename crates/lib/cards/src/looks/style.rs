@@ -33,6 +33,11 @@ pub trait Style {
         0.0
     }
 
+    /// Set if several photos are rounded tiles within a margin. Otherwise they run to the card's edges.
+    fn tile_radius(&self) -> Option<f32> {
+        None
+    }
+
     /// The patch behind a date or a call to action.
     fn chip(&self, area: Area) -> Shape;
 
@@ -45,7 +50,7 @@ pub trait Style {
     /// Draws a card without a photo.
     fn plain(&self, sheet: &mut Sheet<'_>);
 
-    /// Draws a card with a photo. A backdrop is there already.
+    /// Draws a card with a photo. The photo is there already, unless it is inset.
     fn with_photo(&self, sheet: &mut Sheet<'_>, plan: &Plan<'_>);
 }
 

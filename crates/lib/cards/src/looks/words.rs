@@ -11,6 +11,8 @@ use crate::content::Content;
 const LONE_TEXT_MAX: usize = 140;
 /// A longer price or figure doesn't fit an emblem.
 const EMBLEM_MAX: usize = 12;
+/// The large lines of a card without a photo.
+const LINES_MAX: usize = 3;
 const CHOICES: std::ops::RangeInclusive<usize> = 2..=4;
 
 /// The field that is set as the headline, and its paragraphs.
@@ -24,12 +26,32 @@ pub fn is_long(content: &Content<'_>) -> bool {
     leading(content).is_some_and(|(_, paragraphs)| is_sentence(&paragraphs.join(" ")))
 }
 
+/// Within the quotation marks of this language, unless it starts with its own.
+fn quoted(paragraphs: &[String], language: &str) -> Vec<String> {
+    let (opening, closing) = match language.split('-').next().unwrap_or_default() {
+        "de" | "cs" | "sk" | "bg" => ("„", "“"),
+        "pl" | "hu" | "ro" => ("„", "”"),
+        "fr" => ("«\u{a0}", "\u{a0}»"),
+        "es" | "it" | "ru" | "uk" | "el" | "ar" | "fa" => ("«", "»"),
+        "ja" => ("「", "」"),
+        _ => ("“", "”"),
+    };
+    let text = paragraphs.join("\n");
+    if text.starts_with(['"', '“', '”', '„', '«', '»', '「']) {
+        return paragraphs.to_vec();
+    }
+    format!("{opening}{text}{closing}").lines().map(str::to_owned).collect()
+}
+
 pub struct Words<'a> {
     content: Content<'a>,
     pub headline: Option<Headline>,
     /// An inner slide's place among the points.
     pub step: Option<u32>,
+    /// It gets a large quotation mark. Beside a photo, its headline has small ones instead.
     pub is_quotation: bool,
+    /// Its headline is a few words, rather than a sentence.
+    pub is_short: bool,
     pub is_question: bool,
     /// A question with a few choices, which leave their room to a photo.
     pub is_photo_poll: bool,
@@ -42,14 +64,24 @@ impl<'a> Words<'a> {
         let counted = slide.filter(|slide| slide.number > 1 && !slide.has_own_numbers).map(|slide| slide.number - 1);
         let step = slide.and_then(|slide| content.take_number(slide.count)).or(counted);
         let leading = leading(&content);
-        let headline =
-            leading.map(|(id, paragraphs)| Headline::new(setter, id, paragraphs, &card.design.stress, style));
+        let is_quoted = card.template.id == "quote";
+        let headline = leading.map(|(id, paragraphs)| {
+            let marked = (is_quoted && card.photo.is_some()).then(|| quoted(paragraphs, &card.brand.language));
+            Headline::new(setter, id, marked.as_deref().unwrap_or(paragraphs), &card.design.stress, style)
+        });
+        let is_short = headline.is_some() && !is_long(&content);
         let last = leading.and_then(|(_, paragraphs)| paragraphs.last());
         let is_question = last.is_some_and(|last| last.ends_with(['?', '？', '؟']));
-        let is_quotation = card.template.id == "quote";
+        let is_quotation = is_quoted && card.photo.is_none();
         let has_choices = content.get("items").is_some_and(|items| CHOICES.contains(&items.paragraphs.len()));
         let is_photo_poll = is_question && has_choices && card.photo.is_some();
-        Self { content, headline, step, is_quotation, is_question, is_photo_poll }
+        Self { content, headline, step, is_quotation, is_short, is_question, is_photo_poll }
+    }
+
+    pub fn prefer_few_lines(&mut self) {
+        if let Some(headline) = self.headline.as_mut().filter(|_| self.is_short) {
+            headline.prefer_lines(LINES_MAX);
+        }
     }
 
     /// Empty for the field that is set as the headline.

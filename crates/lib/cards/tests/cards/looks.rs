@@ -31,7 +31,7 @@ const HEAD: Rgb = [214, 160, 128];
 const LARGE: f32 = 48.0;
 
 /// A head with hair against a plain wall and floor. `at` is its centre, in shares of the photo.
-fn portrait(width: u32, height: u32, at: (f32, f32)) -> Photo {
+pub fn portrait(width: u32, height: u32, at: (f32, f32)) -> Photo {
     let copy = Size { width: width / 4, height: height / 4 };
     let radius = copy.width.min(copy.height) as f32 * 0.11;
     let image = RgbImage::from_fn(copy.width, copy.height, |x, y| {
@@ -55,13 +55,13 @@ fn stripes(mostly: Rgb) -> Photo {
     Photo { picture, full_size: Some(Size { width: 1_600, height: 1_600 }) }
 }
 
-fn share_of(card: &Rendered, color: Rgb) -> f32 {
+pub fn share_of(card: &Rendered, color: Rgb) -> f32 {
     let is_near = |pixel: &&Rgb| pixel.iter().zip(color).all(|(one, other)| one.abs_diff(other) <= 6);
     card.rgb.as_chunks::<3>().0.iter().filter(is_near).count() as f32 / (card.size.width * card.size.height) as f32
 }
 
 /// Against what lies around each text, which leaves out the glyphs' own soft edges.
-fn assert_readable(card: &Rendered, about: &str) {
+pub fn assert_readable(card: &Rendered, about: &str) {
     let unit = card.size.width.min(card.size.height) as f32 / 1_080.0;
     for text in card.texts.iter().filter(|text| text.lines[0].contains(char::is_alphanumeric)) {
         let [left, top, right, bottom] = text.bounds;
@@ -78,7 +78,7 @@ fn letters(text: &str) -> String {
 }
 
 /// Every letter of every field is on the card.
-fn assert_complete(card: &Rendered, draft: &Draft, about: &str) {
+pub fn assert_complete(card: &Rendered, draft: &Draft, about: &str) {
     assert!(!card.findings.iter().any(|finding| matches!(finding, Finding::TextCut { .. })), "{about}: {card:?}");
     for field in
         cards::template(draft.template).unwrap().fields.iter().filter(|field| draft.fields.contains_key(field.id))
@@ -486,5 +486,27 @@ fn three_short_choices_share_a_row_below_a_photo() {
         let poll = Draft { template: "list", photo: Some(busy(2_000, 1_332)), ..Draft::new(look, "Which loaf stays?") };
         let card = poll.with("items", "Rye\nWhite\nSeeded").render();
         assert_eq!(crate::lines(&card, "items"), ["Rye White Seeded"], "{look:?}");
+    }
+}
+
+#[test]
+fn a_review_beside_a_photo_has_its_languages_quotation_marks_once() {
+    for (language, words, expected) in
+        [("en", "Best rye", "“Bestrye”"), ("de-AT", "Bestes Brot", "„BestesBrot“"), ("en", "“Best rye”", "“Bestrye”")]
+    {
+        let mut draft = Draft { template: "quote", photo: Some(busy(2_000, 1_332)), ..Draft::new(Look::Soft, words) };
+        draft.brand.language = language.to_owned();
+        assert_eq!(crate::lines(&draft.render(), "headline").concat().replace(' ', ""), expected);
+    }
+}
+
+#[test]
+fn a_short_headline_without_a_photo_has_at_most_three_lines() {
+    for look in Look::ALL {
+        for size in [Size::SQUARE, Size::PORTRAIT, Size::STORY] {
+            let card = Draft::new(look, "Come early or go home hungry").at(small(size)).render();
+            let lines = crate::lines(&card, "headline");
+            assert!(lines.len() <= 3, "{look:?} {size:?} {lines:?}");
+        }
     }
 }

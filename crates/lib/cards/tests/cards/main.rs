@@ -6,6 +6,7 @@ mod contact_sheet;
 mod fitting;
 mod fonts;
 mod looks;
+mod mosaics;
 mod reading;
 mod reel;
 mod speed;
@@ -26,6 +27,7 @@ struct Draft {
     template: &'static str,
     fields: Fields,
     photo: Option<Photo>,
+    more_photos: Vec<Photo>,
     brand: Brand,
     headline_font: Option<Font>,
     size: Size,
@@ -40,6 +42,7 @@ impl Draft {
             template: "statement",
             fields: Fields::from([("headline".to_owned(), headline.to_owned())]),
             photo: None,
+            more_photos: Vec::new(),
             brand: Brand { name: "Kestrel Bakery".to_owned(), colors: vec![[200, 85, 58]], ..Brand::default() },
             headline_font: None,
             size: small(Size::PORTRAIT),
@@ -88,6 +91,7 @@ impl Draft {
             template: cards::template(self.template).unwrap(),
             fields: &self.fields,
             photo: self.photo.as_ref(),
+            more_photos: &self.more_photos,
             brand: &self.brand,
             headline_font: self.headline_font.as_ref(),
             size: self.size,

@@ -158,6 +158,7 @@ impl Reel {
             template: scene.role.template().ok_or_else(damaged)?,
             fields: &fields,
             photo: photo.as_ref(),
+            more_photos: &[],
             brand: &self.brand,
             headline_font: self.headline_font.as_ref(),
             size,
