@@ -122,8 +122,8 @@ fn a_scripts_card_opens_in_the_nearest_look_and_the_dialog_offers_no_picture_twi
 
     edit();
     by_id(window, "card-preview");
-    // statement, quote, list, figure, event, offer and a last slide
-    shows(window, ".designer-template img", 7);
+    // statement, quote, list, figure, event, offer, a last slide, before and after, and collage
+    shows(window, ".designer-template img", 9);
     inspect(window, "card-own-style");
     by_id(window, "card-field-headline").write(" today");
     let saved = design(window, &save());

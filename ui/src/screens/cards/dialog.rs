@@ -73,7 +73,7 @@ fn Designer(DesignerProps { start, dialog: props }: &DesignerProps) -> Html {
     let design = &editor.card;
     let onedit = use_callback(editor.dispatcher(), |edit: Edit, editor| editor.dispatch(edit));
     let onchange = use_callback(onedit.clone(), |change: Change, onedit| onedit.emit(Edit::Card(change)));
-    let templates = use_query(ListCardTemplates { persona: design.persona });
+    let templates = use_query(ListCardTemplates { persona: design.persona, several_photos: true });
     let all: Rc<CardTemplates> = templates.data.clone().unwrap_or_default();
     let (action, tried) = (use_action(), use_state_eq(|| 0_u32));
     let missing = design.missing(&all.built_in);

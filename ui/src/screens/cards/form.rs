@@ -81,6 +81,12 @@ pub fn Form(Props { design, templates, wrong, refusals, choose_persona, onchange
             </Field>
         }
     };
+    // each photo, and the next free place
+    let places = slide.photos_max().min(slide.photos().count() + 1);
+    let photo_field = |place: usize| {
+        let label = if slide.photos_max() > 1 { t.photo_number(place + 1) } else { t.photo().to_owned() };
+        html! { <PhotoField key={place} persona={design.persona} {place} {label} photo={slide.photos().nth(place)} onchange={onchange.clone()} /> }
+    };
     let (style, set_style) = (design.style, onchange.reform(Change::Style));
     let sizes: Vec<Option<CardSize>> = std::iter::once(None).chain(CardSize::ALL.map(Some)).collect();
     let size_name = |size: Option<CardSize>| size.map_or(t.size_auto(), |size| t.size_name(size)).to_owned();
@@ -94,7 +100,7 @@ pub fn Form(Props { design, templates, wrong, refusals, choose_persona, onchange
         <div class="stack designer-form">
             if may_choose { { select(("card-persona", t.brand()), &ids, design.persona, persona_name, onchange.reform(Change::Persona)) } }
             <>{ for template.fields.iter().map(field) }</>
-            <PhotoField persona={design.persona} photo={slide.photo} onchange={onchange.clone()} />
+            <>{ for (0..places).map(photo_field) }</>
             <div class="designer-look">
                 { select(("card-size", t.size()), &sizes, design.size, size_name, onchange.reform(Change::Size)) }
                 <Switch id="card-logo" label={t.show_logo()} on={!style.hide_logo} onchange={set_style.reform(move |on: bool| Style { hide_logo: !on, ..style })} />
@@ -107,6 +113,8 @@ pub fn Form(Props { design, templates, wrong, refusals, choose_persona, onchange
 #[derive(Properties, PartialEq)]
 struct PhotoProps {
     persona: Option<PersonaId>,
+    place: usize,
+    label: String,
     photo: Option<MediaId>,
     onchange: Callback<Change>,
 }
@@ -117,7 +125,11 @@ fn PhotoField(props: &PhotoProps) -> Html {
     let t = texts.cards;
     let picking = use_state_eq(|| false);
     let set_picking = picking.setter().to_callback();
-    let set_photo = props.onchange.reform(Change::Photo);
+    let place = props.place;
+    let id = AttrValue::from(if place == 0 { "card-photo".to_owned() } else { format!("card-photo-{place}") });
+    let set_photo = props
+        .onchange
+        .reform(move |photo| if place == 0 { Change::Photo(photo) } else { Change::MorePhoto(place, photo) });
     let onpick = {
         let set_picking = set_picking.clone();
         let set_photo = set_photo.clone();
@@ -129,10 +141,10 @@ fn PhotoField(props: &PhotoProps) -> Html {
     let has_photo = props.photo.is_some();
     let label = if has_photo { texts.looks.change_photo() } else { texts.looks.choose_photo() };
     html! {
-        <Field id="card-photo" label={t.photo()} optional=true>
+        <Field id={id.clone()} label={props.label.clone()} optional=true>
             <div class="row wrap designer-photo">
                 if let Some(media) = props.photo { <Picture {media} alt="" size={ImageSize::Thumb} /> }
-                <Button id="card-photo" onclick={set_picking.reform(|_: MouseEvent| true)}>{ label }</Button>
+                <Button id={id.clone()} onclick={set_picking.reform(|_: MouseEvent| true)}>{ label }</Button>
                 if has_photo {
                     <IconButton icon={Icon::Cross} label={t.remove_photo()} onclick={set_photo.reform(|_: MouseEvent| None)} />
                 }

@@ -34,7 +34,7 @@ pub struct Props {
 pub fn FrameDialog(props: &Props) -> Html {
     let texts = use_texts();
     let stored = use_query(GetCardDesign { card: props.card.id });
-    let templates = use_query(ListCardTemplates::default()).data.unwrap_or_default();
+    let templates = use_query(ListCardTemplates { persona: None, several_photos: true }).data.unwrap_or_default();
     let edited = use_state_eq(|| None::<Editor>);
     let action = use_action();
     let card = Design { size: props.size, ..Design::of(&props.card.text, props.slide) };

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use contract::image_cards::{CardTemplates, DeleteCardTemplate, PreviewCard};
 use contract::looks::PreviewDesign;
 use domain::id::DocumentId;
+use domain::image_cards::Slide;
 use futures::future::join_all;
 use ui_state::screens::cards::design::{Change, drawn};
 use ui_state::screens::cards::gallery::{Thumbnails, offered_for, sample};
@@ -95,9 +96,15 @@ pub fn Gallery(Props { editor, templates, onchange }: &Props) -> Html {
         };
         let onchange = onchange.clone();
         let picked = picked.setter();
+        let has_labels = change == Change::Template(Slide::BEFORE_AFTER.to_owned());
+        let labels =
+            Vec::from_iter(Slide::PHOTO_LABELS.into_iter().filter(|id| has_labels && editor.card.slide().lacks(id)));
         let onchange = move |_: Event| {
             picked.set(id);
             onchange.emit(change.clone());
+            for label in &labels {
+                onchange.emit(Change::Field((*label).to_owned(), t.example(label).to_owned()));
+            }
         };
         let delete = id.filter(|_| checked).map(|template| {
             let toaster = toaster.clone();

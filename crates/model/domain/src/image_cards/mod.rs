@@ -173,11 +173,6 @@ impl Slide {
         self.subject.iter().chain(&self.more_subjects).copied().find(|subject| subject.within(photo).is_some())
     }
 
-    /// As [`Subject::within`] its photo.
-    pub fn subject_box(&self) -> Option<[f32; 4]> {
-        self.subject?.within(self.photo?)
-    }
-
     /// Whether a field that its template requires is missing. A carousel's point may be only a headline.
     pub fn lacks(&self, field: &str) -> bool {
         let is_point = self.template == "carousel_middle" && self.fields.contains_key("headline");

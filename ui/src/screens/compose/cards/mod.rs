@@ -152,7 +152,7 @@ pub fn CardTools(ToolsProps { subject }: &ToolsProps) -> Html {
             set_opened.emit(None);
             let draft = draft_of(&subject);
             // a photo of the post that is now on the card isn't posted twice
-            let photos = rendered.card.text.slides.iter().filter_map(|slide| slide.photo);
+            let photos = rendered.card.text.slides.iter().flat_map(domain::image_cards::Slide::photos);
             let replaces = photos.filter(|photo| subject.layer.content(&draft).pictures().any(|one| one == *photo));
             let spot = Spot { only: only(&subject), part: part(&subject, &draft), replaces: replaces.collect() };
             place(&subject, &rendered, &spot);

@@ -20,6 +20,11 @@ const PLANNED_MAX: usize = 8;
 pub struct Props {
     pub persona: PersonaId,
     pub current: Option<MediaId>,
+    /// The photos of its card, of which the one at `place` is changed. That may be the next free place, if it `has_room`.
+    pub on_card: Vec<MediaId>,
+    pub has_room: bool,
+    pub place: usize,
+    pub onplace: Callback<usize>,
     /// Which photo to take.
     pub shot: Option<AttrValue>,
     pub anchor: NodeRef,
@@ -48,6 +53,18 @@ pub fn Photos(props: &Props) -> Html {
             </button>
         }
     };
+    let places = props.on_card.len() + usize::from(props.has_room);
+    let place = |place: usize| {
+        let is_chosen = place == props.place;
+        let photo = props.on_card.get(place).copied();
+        html! {
+            <button type="button" class={classes!("planned-photo", photo.is_none().then_some("add"))} aria-label={texts.cards.photo_number(place + 1)}
+                aria-pressed={is_chosen.to_string()} onclick={props.onplace.reform(move |_: MouseEvent| place)}>
+                if let Some(media) = photo { <Picture {media} alt="" size={ImageSize::Thumb} /> } else { { texts.cards.photo_number(place + 1) } }
+                if is_chosen { <Glyph icon={Icon::Check} /> }
+            </button>
+        }
+    };
     let onchange = {
         let onfile = props.onfile.clone();
         move |event: Event| {
@@ -64,6 +81,10 @@ pub fn Photos(props: &Props) -> Html {
         <Popover {label} anchor={props.anchor.clone()} side={Side::Beside} onclose={props.onclose.clone()}>
             <p class="row wrap planned-ends"><b>{ label }</b><span class="muted">{ t.drop_hint() }</span></p>
             if let Some(shot) = &props.shot { <p class="planned-shot" dir="auto">{ shot.clone() }</p> }
+            if places > 1 {
+                <p class="planned-group">{ texts.cards.card() }</p>
+                <div id="planned-places" class="planned-photos" role="group" aria-label={texts.cards.card()}>{ for (0..places).map(place) }</div>
+            }
             if photos.error.is_some() { { view(&photos, Html::default(), |_| Html::default()) } }
             if !data.others.is_empty() { <p class="planned-group">{ t.unused() }</p> }
             <div class="planned-photos" role="group" aria-label={t.unused()}>

@@ -42,6 +42,9 @@ struct Changer {
     post: PostId,
     persona: PersonaId,
     slide: usize,
+    /// Which of the slide's photos.
+    place: usize,
+    choose_place: Callback<usize>,
     action: Action,
     toaster: Toaster,
     open: Callback<Option<Panel>>,
@@ -78,16 +81,20 @@ impl Changer {
     fn set_photo(&self, photo: Option<MediaId>) {
         let t = self.toaster.texts.looks;
         let said = if photo.is_some() { t.photo_changed() } else { t.photo_removed() };
-        self.run(said, std::future::ready(Ok(ChangePhoto { post: self.post, photo, slide: self.slide })));
+        self.run(
+            said,
+            std::future::ready(Ok(ChangePhoto { post: self.post, photo, slide: self.slide, place: self.place })),
+        );
     }
 
     fn use_file(&self, file: File) {
         if files::is_video(&file) {
             return self.toaster.complain(self.toaster.texts.post_tile.not_a_photo());
         }
-        let Self { post, persona, slide, .. } = *self;
-        let command =
-            async move { Ok(ChangePhoto { post, photo: Some(import_photo(file, Some(persona)).await?), slide }) };
+        let Self { post, persona, slide, place, .. } = *self;
+        let command = async move {
+            Ok(ChangePhoto { post, photo: Some(import_photo(file, Some(persona)).await?), slide, place })
+        };
         self.run(self.toaster.texts.looks.photo_changed(), command);
     }
 
@@ -187,11 +194,13 @@ fn panel(which: Panel, shown: &Shown<'_>, anchor: NodeRef, changer: &Changer) ->
     let onpick = changer.callback(Changer::set_photo);
     match (which, shown.card) {
         (Panel::Photos, _) => {
-            let onframe = may_remove.then(|| changer.open.reform(|()| Some(Panel::Framing)));
+            let onframe = (may_remove && changer.place == 0).then(|| changer.open.reform(|()| Some(Panel::Framing)));
             let onremove = may_remove.then(|| onpick.reform(|()| None));
             let onall = changer.open.reform(|()| Some(Panel::AllPhotos));
             let onfile = changer.callback(Changer::use_file);
-            html! { <Photos {persona} current={shown.photo} shot={shown.shot.map(|shot| AttrValue::from(changer.toaster.texts.shots.suggestion(shot)))} {anchor} onpick={onpick.reform(Some)} {onfile} {onall} {onframe} {onremove} {onclose} /> }
+            let on_card = Vec::from_iter(shown.card.iter().flat_map(|(_, slide)| slide.photos()));
+            let has_room = shown.card.is_some_and(|(_, slide)| on_card.len() < slide.photos_max());
+            html! { <Photos {persona} {on_card} {has_room} place={changer.place} onplace={changer.choose_place.clone()} current={shown.photo} shot={shown.shot.map(|shot| AttrValue::from(changer.toaster.texts.shots.suggestion(shot)))} {anchor} onpick={onpick.reform(Some)} {onfile} {onall} {onframe} {onremove} {onclose} /> }
         }
         (Panel::AllPhotos, _) => html! { <PhotoPicker persona={Some(persona)} {may_remove} {onpick} {onclose} /> },
         (Panel::Words, Some((_, slide))) => {
@@ -217,6 +226,8 @@ pub fn use_pictures(draft: &PlannedDraftView, stored: Option<&PostView>, may_edi
     let open = opened.setter().to_callback();
     let chosen = use_state_eq(|| 0_usize);
     let show = chosen.setter().to_callback();
+    let chosen_place = use_state_eq(|| 0_usize);
+    let choose_place = chosen_place.setter().to_callback();
 
     let images = images_of(draft, stored);
     let count = images.len();
@@ -234,13 +245,22 @@ pub fn use_pictures(draft: &PlannedDraftView, stored: Option<&PostView>, may_edi
     let file = stored.and_then(|stored| stored.media.iter().find(|file| Some(file.id) == media));
     let is_video = file.is_some_and(|file| file.kind.is_video() || file.kind.is_attachment());
     let reel = use_reel(media.filter(|_| is_video && count == 1));
+    let place = card.map_or(0, |(_, slide)| (*chosen_place).min(slide.photos().count()).min(slide.photos_max() - 1));
     let photo = match card {
-        Some((_, slide)) => slide.photo,
+        Some((_, slide)) => slide.photos().nth(place),
         None => file.map(|file| file.made_from.map_or(file.id, |made| made.media)),
     };
     let takes_photo = may_edit && !is_video && (card.is_some() || first_card.is_none());
-    let changer =
-        Changer { post: draft.post, persona: draft.persona, slide: slide.unwrap_or(index), action, toaster, open };
+    let changer = Changer {
+        post: draft.post,
+        persona: draft.persona,
+        slide: slide.unwrap_or(index),
+        place,
+        choose_place,
+        action,
+        toaster,
+        open,
+    };
 
     let is_known = image.is_none() || (stored.is_some() && (cards.data.is_some() || cards.error.is_some()));
     let pick = takes_photo.then(|| changer.open.reform(|()| Some(Panel::Photos)));
@@ -294,7 +314,7 @@ pub fn use_pictures(draft: &PlannedDraftView, stored: Option<&PostView>, may_edi
     let hint = html! {
         if reel.as_ref().is_some_and(|reel| reel.is_silent) {
             { reel::silence(edit_reel.as_ref(), texts) }
-        } else if let Some(((found, _), photo)) = card.zip(photo) {
+        } else if let Some(((found, _), photo)) = card.zip(photo).filter(|((_, slide), _)| slide.more_photos.is_empty()) {
             <SmallPhoto card={found.card.id} slide={changer.slide} {photo} />
         }
     };

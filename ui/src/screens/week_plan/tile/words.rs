@@ -24,7 +24,7 @@ pub struct Props {
 #[component]
 pub fn Words(props: &Props) -> Html {
     let texts = use_texts();
-    let templates = use_query(ListCardTemplates::default());
+    let templates = use_query(ListCardTemplates { persona: None, several_photos: true });
     let typed = use_mut_ref(Fields::new);
     let redraw = use_force_update();
     let action = use_action();

@@ -6,7 +6,7 @@ use contract::image_cards::{RenderCard, TemplateView};
 use domain::document::card_template::CardTemplate;
 use domain::document::image_card::ImageCard;
 use domain::id::{MediaId, PersonaId};
-use domain::image_cards::{CardSize, Focus, Slide, Style};
+use domain::image_cards::{CardSize, Slide, Style};
 use domain::text::{link, style};
 use yew::prelude::Reducible;
 
@@ -31,6 +31,8 @@ pub enum Change {
     Saved(CardTemplate),
     Field(String, String),
     Photo(Option<MediaId>),
+    /// One of the photos after the first, with its place among them all.
+    MorePhoto(usize, Option<MediaId>),
     Style(Style),
     Size(Option<CardSize>),
     Select(usize),
@@ -58,7 +60,7 @@ fn headline(text: &str) -> String {
 
 /// Only what its template shows.
 pub fn drawn(slide: &Slide, templates: &[TemplateView]) -> Slide {
-    let mut slide = slide.clone();
+    let mut slide = slide.clone().with_photos(slide.photos());
     if let Some(template) = templates.iter().find(|template| template.id == slide.template) {
         slide.fields.retain(|id, text| !text.trim().is_empty() && template.fields.iter().any(|field| field.id == *id));
     }
@@ -144,10 +146,8 @@ impl Design {
                 (slide.template, self.style) = (saved.template, saved.style);
             }
             Change::Field(id, text) => drop(slide.fields.insert(id, text)),
-            Change::Photo(photo) => {
-                slide.photo = photo;
-                slide.focus = Focus::Center;
-            }
+            Change::Photo(photo) => *slide = slide.clone().with_photo(0, photo),
+            Change::MorePhoto(place, photo) => *slide = slide.clone().with_photo(place, photo),
             Change::Style(style) => self.style = style,
             Change::Size(size) => self.size = size,
             Change::Select(index) if index < count => self.current = index,
@@ -208,6 +208,20 @@ mod tests {
         let plain = offer.with(Change::Field("price".into(), "€5".into())).with(Change::Template("statement".into()));
         assert_eq!(plain.request(&templates, Vec::new()).slides[0].fields.len(), 1);
         assert_eq!(plain.with(Change::Template("offer".into())).missing(&templates), None);
+    }
+
+    #[test]
+    fn switching_templates_keeps_photos_but_draws_only_as_many_as_the_last_shows() {
+        let [one, two, three] = [1, 2, 3].map(|byte| Some(MediaId::of(&[byte])));
+        let collage = Design::new(None, "Rye", one).with(Change::Template(Slide::COLLAGE.into()));
+        let collage = collage.with(Change::MorePhoto(1, two)).with(Change::MorePhoto(2, three));
+        let photos = |design: &Design| Vec::from_iter(drawn(&design.slide(), &[]).photos().map(Some));
+        let plain = collage.with(Change::Template("statement".into()));
+        assert_eq!(photos(&plain), [one]);
+        assert_eq!(
+            photos(&plain.with(Change::Template(Slide::COLLAGE.into())).with(Change::Photo(None))),
+            [two, three]
+        );
     }
 
     #[test]

@@ -27,12 +27,16 @@ pub fn sample(slide: &Slide, templates: &[TemplateView], texts: CardsTexts) -> S
         };
         slide.fields.insert(field.id.clone(), example.to_owned());
     }
-    slide
+    // its photos repeat until it has enough to show its arrangement
+    let photos = Vec::from_iter(slide.photos());
+    slide.with_photos(photos.into_iter().cycle())
 }
 
-/// The template that is offered for this one: the first that has its picture.
+/// The template that is offered for this one: the first that has its picture. One for several photos differs once it has them.
 pub fn offered_for<'a>(id: &'a str, templates: &'a [TemplateView], thumbnails: &Thumbnails) -> &'a str {
-    let Some(picture) = thumbnails.get(id) else { return id };
+    let Some(picture) = thumbnails.get(id).filter(|_| ![Slide::BEFORE_AFTER, Slide::COLLAGE].contains(&id)) else {
+        return id;
+    };
     let first = templates.iter().find(|template| thumbnails.get(&template.id) == Some(picture));
     first.map_or(id, |template| template.id.as_str())
 }

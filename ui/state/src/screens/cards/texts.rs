@@ -14,6 +14,8 @@ impl crate::i18n::CardsTexts {
             "figure" => self.template_figure(),
             "event" => self.template_event(),
             "offer" => self.template_offer(),
+            "before_after" => self.template_before_after(),
+            "collage" => self.template_collage(),
             "carousel_first" => self.template_carousel_first(),
             "carousel_middle" => self.template_carousel_middle(),
             "carousel_last" => self.template_carousel_last(),
@@ -36,6 +38,8 @@ impl crate::i18n::CardsTexts {
             "place" => self.field_place(),
             "action" => self.field_action(),
             "price" => self.field_price(),
+            "before" => self.field_before(),
+            "after" => self.field_after(),
             "old_price" => self.field_old_price(),
             other => other,
         }
@@ -49,6 +53,8 @@ impl crate::i18n::CardsTexts {
             "figure" => self.example_figure(),
             "date" => self.example_date(),
             "price" => self.example_price(),
+            "before" => self.example_before(),
+            "after" => self.example_after(),
             _ => self.example_text(),
         }
     }
