@@ -185,3 +185,28 @@ fn a_planned_draft_keeps_its_problems_and_only_a_chosen_picture_outlasts_the_nex
     let texts = column(&json!(drafts(&app)), "/text");
     assert!(texts.iter().any(|text| text == wrong) && texts.iter().all(|text| text != terrace), "{texts:?}");
 }
+
+#[test]
+fn each_photo_of_a_before_and_after_is_described_kept_and_can_be_changed() {
+    let (_folder, _, _, app) = ada::start();
+    let [x] = accounts(&app, ["x"]);
+    let post = write(&app, &Value::Null, &["Two hours."], std::slice::from_ref(&x));
+    let [dough, loaf, bun] = [("Dough", 1), ("A loaf", 2), ("A bun", 3)].map(|(alt, seed)| photo(&app, alt, seed));
+    let fields = json!({ "headline": "Rye", "before": "Before", "after": "After" });
+    let mut card = json!({ "template": "before_after", "fields": fields, "photo": dough, "post": post });
+    card["more_photos"] = json!([loaf, bun]);
+    app.call("render_card", card.clone()).unwrap_err();
+    card["more_photos"] = json!([loaf]);
+    ask(&app, "render_card", card);
+    let alt = || images(&app, &post, &x)[0]["alt"].clone();
+    assert_eq!(alt(), "Rye. Before: Dough. After: A loaf");
+
+    ask(&app, "change_photo", json!({ "post": post, "photo": bun, "place": 1 }));
+    ask(&app, "next_design", json!({ "post": post }));
+    assert_eq!(alt(), "Rye. Before: Dough. After: A bun");
+    assert!(card_of(&app, &post)["text"]["media"].as_array().unwrap().contains(&bun));
+
+    app.call("change_photo", json!({ "post": post, "photo": loaf, "place": 2 })).unwrap_err();
+    ask(&app, "change_photo", json!({ "post": post, "photo": null }));
+    assert_eq!(alt(), "Rye. A bun");
+}

@@ -371,17 +371,31 @@ fn a_video_whose_words_cannot_be_stored_stays_out_of_the_library() {
 
 #[test]
 #[ignore = "full suite"]
+fn a_render_stops_once_its_post_has_lost_its_pictures() {
+    let (_folder, _, _, app) = ada::start();
+    let (post, _) = post_with_photos(&app);
+    let gate = Gate::close(&app);
+    ask(&app, "make_reel", json!({ "post": post, "background": true }));
+    show(&app, &post, &[]);
+    ada::schedule(&app, post.as_str().unwrap(), 3_600).unwrap();
+    gate.open();
+    assert_eq!(until_ended(&app)["is"], "cancelled");
+}
+
+#[test]
+#[ignore = "full suite"]
 fn a_late_video_leaves_other_pictures_alone_and_retention_takes_all_of_it() {
     let (_folder, _, clock, app) = ada::start();
     let (post, photos) = post_with_photos(&app);
     let gate = Gate::close(&app);
     ask(&app, "make_reel", json!({ "post": post, "background": true }));
-    show(&app, &post, &[]);
+    show(&app, &post, &[photos.as_slice(), &[super::photo(&app, "A bun", 77)]].concat());
     let edited = stored(&app, &post);
     gate.open();
     let ended = until_ended(&app);
     assert_eq!((&ended["is"], stored(&app, &post)), (&json!("post_changed"), edited));
 
+    show(&app, &post, &[]);
     let video = &ended["video"];
     let cover = ask(&app, "get_reel", json!({ "media": [video] }))["made"]["cover"].take();
     ask(&app, "delete_media", json!({ "media": [video, photos[0]] }));

@@ -212,7 +212,7 @@ async fn take_shot(call: &Call, command: TakeShot) -> Result<ShotTaken, ApiError
     let mut undo = Vec::from_iter(describe(call, photo, &shot.view.what).await?);
     let mut post = None;
     if let Some(ShotPost { id, .. }) = shot.view.post {
-        undo.extend(call.run(ChangePhoto { post: id, photo: Some(photo), slide: 0 }).await?.undo);
+        undo.extend(call.run(ChangePhoto { post: id, photo: Some(photo), slide: 0, place: 0 }).await?.undo);
         post = stored::find(engine, id).await?.as_ref().map(post_of);
     }
     undo.extend(shot.settle(engine, Some(photo)).await?);

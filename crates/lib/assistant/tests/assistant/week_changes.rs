@@ -1,7 +1,9 @@
 //! The rewrites in an answer, and their labels.
 
 use assistant::week::Plan;
-use assistant::week::changes::{Label, Outcome, Stated};
+use assistant::week::changes::{Label, Outcome, Restyle, Stated};
+use domain::image_cards::Scheme;
+use domain::looks::Layout;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use serde_json::json;
@@ -15,6 +17,15 @@ fn a_rewrite_is_never_a_new_post_and_the_last_one_counts() {
     let plan = Plan::read(&json!({ "posts": posts }).to_string()).unwrap();
     assert!(plan.posts.is_empty() && plan.is_about_changes() && plan.rewrites.len() == 1);
     assert!(matches!(&plan.rewrites[0].outcome, Outcome::Rewritten { post, .. } if post.text == "Second"));
+}
+
+#[test]
+fn a_layout_and_a_background_are_read_in_the_card_or_beside_it() {
+    let rewrite = json!({ "rewrite": LABEL, "text": "Rye", "layout": "Split", "card": { "background": "light" } });
+    let plan = Plan::read(&json!({ "posts": [rewrite] }).to_string()).unwrap();
+    let wanted = Restyle { layout: Some(Layout::Split), background: Some(Scheme::Light) };
+    let outcome = &plan.rewrites[0].outcome;
+    assert!(matches!(outcome, Outcome::Rewritten { post, restyle, .. } if *restyle == wanted && post.card.is_empty()));
 }
 
 #[test]

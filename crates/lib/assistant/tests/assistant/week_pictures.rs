@@ -1,6 +1,6 @@
 //! Which photo and which words a writer's posts show.
 
-use assistant::week::looks::{Picture, Remarks, Wanted};
+use assistant::week::looks::{Lapse, Picture, Remarks, Wanted, lapses};
 use assistant::week::{Checker, Photo, Plan, Week};
 use domain::id::MediaId;
 use domain::looks::Look;
@@ -231,4 +231,35 @@ fn a_reel_needs_three_good_photos_of_its_own_and_closes_with_a_spare_slide() {
     let mut carousel = reel(&[SHOP, FLOUR, OVEN]);
     carousel["reel"] = json!(false);
     assert_eq!(read(json!({}), carousel), None);
+}
+
+#[test]
+fn further_photos_make_a_collage_or_with_labels_a_before_and_after() {
+    let more = json!([{ "photo": OVEN, "subject": "10, 10, 60, 60" }, FLOUR, RYE, 9999]);
+    let labelled = json!({ "headline": "Two hours", "before": "Before", "after": "After" });
+    let posts = json!([
+        { "photo": RYE, "more_photos": more, "alt": "Five things", "card": { "headline": "On the counter" } },
+        { "photo": FLOUR, "more_photos": [RYE], "alt": "Flour, then rye", "card": labelled },
+        { "photo": FLOUR, "card": labelled },
+    ]);
+    let pictures = pictures_of(json!({}), posts);
+    let first = |at: usize| &pictures[at].slides[0];
+    assert_eq!([0, 1, 2].map(|at| first(at).template.as_str()), ["collage", "before_after", "statement"]);
+    assert_eq!(Vec::from_iter(first(0).photos()), [RYE, OVEN, FLOUR].map(media));
+    assert!(first(0).subject_of(media(OVEN)).is_some());
+    assert_eq!([pictures[0].alt.as_str(), pictures[1].alt.as_str()], ["", "Flour, then rye"]);
+}
+
+#[test]
+fn a_weeks_third_post_without_a_photo_and_a_long_quotation_go_back() {
+    let found = |above: Value, days: [i8; 4]| {
+        let quoting = |words: usize| json!({ "headline": "good ".repeat(words), "author": "Jo" });
+        let posts = json!([{ "card": quoting(16) }, {}, {}, { "photo": RYE, "card": quoting(25) }]);
+        let plan = read(above, posts);
+        let posts = Vec::from_iter(days.map(|day| jiff::civil::date(2030, 1, day)).into_iter().zip(&plan.posts));
+        lapses(&week(), &Remarks::of(&plan), &posts)
+    };
+    assert_eq!(found(json!({}), [7, 8, 9, 10]), [(2, Lapse::NoPhoto), (3, Lapse::LongQuotation)]);
+    assert_eq!(found(json!({}), [7, 8, 14, 15]), [(3, Lapse::LongQuotation)]);
+    assert_eq!(found(json!({ "poor": [SHOP, OVEN] }), [7, 8, 9, 10]), [(3, Lapse::LongQuotation)]);
 }

@@ -36,6 +36,8 @@ fn a_logo_is_trimmed_and_shows_on_every_background() {
             let mut draft = Draft::new(Look::Editorial, "Rye is back").at(Size::SQUARE);
             draft.brand.logo = Some(logo(ground));
             draft.design.variation = variation;
+            // a slide has no grain
+            draft.slide = Some(cards::Slide::among(1, 1, &[]));
             let card = draft.draw();
             let (height, contrast) = mark(&card.rendered);
             assert!(card.has_logo && height > 90 && contrast > 7.0, "{ground:?} {variation}: {height}, {contrast}");
