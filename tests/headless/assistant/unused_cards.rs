@@ -7,8 +7,9 @@ use jiff::SignedDuration;
 use serde_json::{Value, json};
 use testkit::{picture, until};
 
+use super::post_changes::{answer, wish};
 use super::shots::plan_with_shots;
-use super::week_plan::{drafts, stored};
+use super::week_plan::{drafts, schedule, stored};
 use crate::ada::{self, ask};
 use crate::computer::Computer;
 
@@ -24,15 +25,43 @@ fn name(file: &Value) -> &str {
 }
 
 #[test]
+fn the_card_of_a_dropped_rewrite_goes_by_default_and_that_of_an_offered_one_stays() {
+    let laptop = Computer::new();
+    let week = plan_with_shots(&laptop);
+    schedule(&laptop, &week);
+    let offer = |draft: &Value, headline: &str| {
+        wish(&laptop, draft, json!("funnier"));
+        answer(&laptop, json!({ "text": draft["text"], "card": { "headline": headline } }));
+    };
+    offer(&week[0], "Tied in knots");
+    let kept = on_disk(&laptop);
+    offer(&week[1], "Nuts about shade");
+    let changes = ask(&laptop, "list_post_changes", json!({}));
+    let dropped = changes.as_array().unwrap().iter().find(|change| change["post"] == week[1]["post"]).unwrap();
+    ask(&laptop, "drop_post_change", json!({ "change": dropped["id"] }));
+    let before = on_disk(&laptop);
+    assert!(before.len() > kept.len() && before.values().sum::<u64>() > kept.values().sum::<u64>());
+
+    let laptop = laptop.restarted_after(Duration::from_secs(25 * 3_600));
+    until("the dropped card is deleted", ada::LONG, || {
+        laptop.clock.sleep_through(Duration::from_secs(30));
+        (on_disk(&laptop).len() <= kept.len()).then_some(())
+    });
+    assert_eq!(on_disk(&laptop), kept);
+}
+
+#[test]
 fn cards_of_drafts_that_left_the_trash_go_and_versions_and_the_users_files_stay() {
     let laptop = Computer::new();
     let week = plan_with_shots(&laptop);
     let photo = ada::import(&laptop, "rye.jpg", &picture::jpeg(1_200, 1_500, 1)).unwrap()["id"].take();
     let own =
         ask(&laptop, "render_card", json!({ "fields": { "headline": "Our own card" } }))["images"][0]["media"].take();
-    for draft in &week {
-        ask(&laptop, "change_photo", json!({ "post": draft["post"], "photo": photo }));
-    }
+    // now only a version names the first draft's card
+    let mut post = stored(&laptop, &week[0]);
+    post["draft"]["base"]["parts"][0]["images"] = json!([{ "media": photo, "alt": "Rye" }]);
+    ask(&laptop, "edit_draft", json!({ "post": post["id"], "read": post["version"], "draft": post["draft"] }));
+    ask(&laptop, "change_photo", json!({ "post": week[1]["post"], "photo": photo }));
     let redrawn = drafts(&laptop);
     let cards = |at: usize| [&week, &redrawn].map(|drafts| drafts[at]["image"]["media"].clone());
     ask(&laptop, "discard_planned_drafts", json!({ "posts": [week[1]["post"]] }));

@@ -249,6 +249,17 @@ proptest! {
     }
 
     #[test]
+    fn any_shot_is_one_short_line_or_nothing(what in "[\\PC\n]{0,200}", how in "[\\PC\n]{0,200}") {
+        let shot = json!({ "what": what, "how": how });
+        let post = json!({ "slot": "2030-01-07 10:00", "text": "Rye", "shot": shot });
+        let Ok(plan) = Plan::read(&json!({ "shots": [shot, what, 7], "posts": [post] }).to_string()) else { return Ok(()) };
+        for shot in plan.shots.iter().chain(plan.posts.iter().filter_map(|post| post.shot.as_ref())) {
+            prop_assert!(shot.what.contains(char::is_alphabetic));
+            prop_assert!([&shot.what, &shot.how].iter().all(|line| line.chars().count() <= 160 && !line.contains('\n')));
+        }
+    }
+
+    #[test]
     fn any_slot_and_any_marks_are_read_without_a_panic(slot in "([0-9]{1,5}|[-/.:T 年]|Jan|pm|\\PC){0,12}", text in "a[\\[\\]{}【】¹.:^ a1\u{e200}-\u{e202}]{0,30}") {
         let plan = assistant::week::pasted::read_near(&post(&slot, &text).to_string(), Some(jiff::civil::date(2030, 1, 7)));
         prop_assert!(plan.is_err() || plan.unwrap().0.posts[0].text.starts_with('a'));

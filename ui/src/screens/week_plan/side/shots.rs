@@ -35,7 +35,7 @@ pub fn ShotsPanel(&Props { persona }: &Props) -> Html {
     let (taken, open): (Vec<&ShotView>, Vec<&ShotView>) = shots.iter().partition(|shot| shot.photo.is_some());
     let row = |shot: &&ShotView| html! { <ShotRow key={shot.id.to_string()} {persona} shot={(*shot).clone()} /> };
     let warnings: Html = taken.iter().map(|shot| unconfirmed(shot, texts)).collect();
-    html! {
+    let panel = html! {
         if query.error.is_some() || !shots.is_empty() {
             <section id="plan-shots" class="card shots" aria-labelledby="plan-shots-title">
                 <h2 id="plan-shots-title">{ if shots.is_empty() { t.noun().to_owned() } else { t.title(open.len()) } }</h2>
@@ -46,7 +46,12 @@ pub fn ShotsPanel(&Props { persona }: &Props) -> Html {
                 <Button id={FROM_PHONE} onclick={dialog.open.reform(|_: MouseEvent| ())}>{ phone_glyph() }{ t.from_phone() }</Button>
             </section>
         }
-        if dialog.is_open { <UploadDialog persona={Some(persona)} shots=true onclose={dialog.close.clone()}>{ warnings }</UploadDialog> }
+    };
+    html! {
+        <>
+            { panel }
+            if dialog.is_open { <UploadDialog persona={Some(persona)} shots=true onclose={dialog.close.clone()}>{ warnings }</UploadDialog> }
+        </>
     }
 }
 
