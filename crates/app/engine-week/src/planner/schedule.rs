@@ -24,8 +24,9 @@ use engine_planning::posts::policies::review_needed;
 use store::PostFilter;
 
 use super::commands::{check_count, views};
+use super::period::{self, Period};
 use super::stored::{self, Entry};
-use super::{persona_of, stories};
+use super::{Planner, persona_of, stories};
 
 #[handler]
 async fn schedule_planned_drafts(
