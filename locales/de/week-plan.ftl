@@ -104,8 +104,6 @@ missed =
        *[other] { $networks } haben andere Texte. Bearbeiten Sie auch diese, oder behalten Sie den Entwurf so.
     }
 chat-title = Mit einem KI-Chat planen
-chat-this-week = Nächste 7 Tage
-chat-following-week = Die Woche danach
 chat-read-brief = Erst lesen
 chat-photos = Ihre Fotos mit Nummern
 chat-photos-copied = Bild kopiert. Fügen Sie es in Ihren Chat ein.

@@ -119,8 +119,6 @@ missed =
        *[other] { $networks } have different texts. Edit them too, or keep the draft as it is.
     }
 chat-title = Plan with an AI chat
-chat-this-week = Next 7 days
-chat-following-week = The week after
 chat-read-brief = Read it first
 chat-photos = Your photos, numbered
 chat-photos-copied = Image copied. Paste it into your chat.

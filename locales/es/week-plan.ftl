@@ -103,8 +103,6 @@ missed =
        *[other] { $networks } tienen otros textos. Edítalos también o conserva el borrador tal como está.
     }
 chat-title = Planificar con un chat de IA
-chat-this-week = Próximos 7 días
-chat-following-week = La semana siguiente
 chat-read-brief = Leerlo antes
 chat-photos = Tus fotos, numeradas
 chat-photos-copied = Imagen copiada. Pégala en tu chat.

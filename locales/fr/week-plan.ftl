@@ -103,8 +103,6 @@ missed =
        *[other] { $networks } ont des textes différents. Modifiez-les aussi, ou gardez le brouillon tel quel.
     }
 chat-title = Planifier avec un chat IA
-chat-this-week = 7 prochains jours
-chat-following-week = La semaine suivante
 chat-read-brief = Le lire d’abord
 chat-photos = Vos photos, numérotées
 chat-photos-copied = Image copiée. Collez-la dans votre chat.

@@ -103,8 +103,6 @@ missed =
        *[other] { $networks } têm outros textos. Edite-os também ou mantenha o rascunho como está.
     }
 chat-title = Planejar com um chat de IA
-chat-this-week = Próximos 7 dias
-chat-following-week = A semana seguinte
 chat-read-brief = Ler antes
 chat-photos = Suas fotos, numeradas
 chat-photos-copied = Imagem copiada. Cole no seu chat.

@@ -13,7 +13,7 @@ use crate::i18n::Texts;
 use crate::route::Route;
 
 /// "Open Sendoff again by Saturday 9 January", and why.
-pub fn open_again_words(again: &OpenAgain, texts: &Texts, clock: &Clock) -> (String, String) {
+fn open_again_words(again: &OpenAgain, texts: &Texts, clock: &Clock) -> (String, String) {
     let t = &texts.automatic_publishing;
     let day = |at| texts.time.long_day_in_sentence(clock.local(at).date(), clock.today());
     (t.open_again(&day(again.by)), t.open_again_why(again.posts, again.service.name(), &day(again.from)))

@@ -164,7 +164,7 @@ impl TimeTexts {
     }
 
     /// "28 Nov", with the year if it is another.
-    fn dated(&self, day: Date, today: Date) -> String {
+    pub fn dated(&self, day: Date, today: Date) -> String {
         let text = self.day_month(day.day(), pick(&self.months_short(), month_index(day)));
         if day.year() == today.year() { text } else { self.with_year(&text, day.year()) }
     }

@@ -10,6 +10,7 @@ use crate::screens::settings::{ZoneChoice, use_settings};
 use crate::screens::week_plan::PlanWeekButton;
 use crate::state::calendar::{Action, CalendarState, View};
 use crate::state::keys::Cmd;
+use crate::state::month::week_start;
 use crate::state::time::city;
 
 /// Which days, in which form.
@@ -22,6 +23,7 @@ pub fn Head() -> Html {
         View::Month => (state.day(today).first_of_month(), state.day(today).last_of_month()),
         _ => state.range(today),
     };
+    let ahead = (state.view != View::Drafts && from > today).then(|| (week_start(from), to));
     let step = |by: i32| {
         let state = state.dispatcher();
         Callback::from(move |_: MouseEvent| state.dispatch(Action::Step { by, today }))
@@ -50,7 +52,7 @@ pub fn Head() -> Html {
             }
             <Segmented label={t.calendar.form()} {options} value={state.view.key()} onchange={show} />
             <ClientButton {from} {to} />
-            <PlanWeekButton />
+            <PlanWeekButton {ahead} />
         </Bar>
     }
 }

@@ -74,6 +74,7 @@ use self::neighbours::Neighbours;
 pub use self::panel::{EditorPanel, Panel, use_panel};
 use self::picked_bar::PickedBar;
 use self::placed::use_with_placed;
+pub use self::summaries::use_summaries;
 use self::timing::{NUDGES, NewTime, proposed, use_retiming};
 pub use self::timing::{time_on, when};
 use self::unscheduled::{UnscheduledList, has_words, use_unscheduled};

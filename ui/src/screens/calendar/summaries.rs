@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-use contract::pictures::{GetPostSummaries, PostSummaries};
+use contract::pictures::{GetPostSummaries, GetThumbnails, PostSummaries};
 use contract::posts::PostLine;
 use contract::week_plan::ListPlannedDrafts;
 use domain::id::PostId;
@@ -64,6 +64,8 @@ pub fn use_summaries(lines: &[PostLine]) -> BTreeMap<PostId, Summary> {
             cache.retain(|post, _| known.contains_key(post));
         }
     });
+    // the others follow when these have come
+    wanted.truncate(GetThumbnails::POSTS_MAX);
     use_effect_with((wanted, now), move |(wanted, _)| {
         let wanted = wanted.clone();
         spawn_local(async move {

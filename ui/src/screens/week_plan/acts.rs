@@ -9,10 +9,11 @@ use yew::prelude::*;
 
 use super::calendar::use_planned_drafts;
 use super::card::Act;
-use super::selection::{Selection, columns};
+use super::selection::Selection;
 use super::tile::ask;
 use crate::components::use_steady;
 use crate::frame::context::{Bound, use_frame};
+use crate::platform;
 use crate::screens::calendar::Panel;
 use crate::screens::client_review::use_client_marks;
 use crate::screens::compose::write_in;
@@ -63,28 +64,39 @@ pub fn bind(shortcut: &'static Shortcut, run: Callback<()>) -> Bound {
 }
 
 impl Acts {
-    /// The keys that move in the grid and act on the selected post.
-    pub fn keys(&self, selection: &Selection, may_edit: bool, has_drafts: bool) -> Vec<Bound> {
-        let step = |by: fn() -> isize| {
+    /// The keys that move in the grid and act on the selected post. `open_tile` is there while a card's tile is closed.
+    pub fn keys(
+        &self,
+        selection: &Selection,
+        open_tile: Option<Callback<PostId>>,
+        may_edit: bool,
+        has_drafts: bool,
+    ) -> Vec<Bound> {
+        let step = |go: fn(&Selection)| {
             let selection = selection.clone();
-            Callback::from(move |()| selection.step(by()))
+            Callback::from(move |()| go(&selection))
         };
         let on = |act: Act| {
             let selection = selection.clone();
             let run = self.run.clone();
-            Callback::from(move |()| {
-                if let Some(post) = selection.target() {
-                    run.emit((post, act));
+            let open_tile = open_tile.clone();
+            Callback::from(move |()| match (selection.target(), &open_tile, act) {
+                (None, ..) => {}
+                (Some(post), Some(open), Act::Edit) => open.emit(post),
+                (Some(post), Some(open), Act::Ask) => {
+                    open.emit(post);
+                    platform::after_frame(move || ask::open(post));
                 }
+                (Some(post), ..) => run.emit((post, act)),
             })
         };
         let mut keys = vec![
-            bind(&NEXT, step(|| 1)),
-            bind(&RIGHT, step(|| 1)),
-            bind(&PREVIOUS, step(|| -1)),
-            bind(&LEFT, step(|| -1)),
-            bind(&DOWN, step(columns)),
-            bind(&UP, step(|| -columns())),
+            bind(&NEXT, step(|selection| selection.step(1))),
+            bind(&RIGHT, step(|selection| selection.step(1))),
+            bind(&PREVIOUS, step(|selection| selection.step(-1))),
+            bind(&LEFT, step(|selection| selection.step(-1))),
+            bind(&DOWN, step(|selection| selection.step_row(true))),
+            bind(&UP, step(|selection| selection.step_row(false))),
             bind(&OPEN, on(Act::Edit)),
         ];
         keys.extend(may_edit.then(|| bind(&ASK, on(Act::Ask))));

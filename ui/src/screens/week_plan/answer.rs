@@ -55,9 +55,9 @@ pub struct Answer {
     pub import: Callback<String>,
 }
 
-/// While `takes_pastes`, a text that is pasted outside the page's other fields is an answer. `ondone` tells whether it was imported.
+/// While `takes_pastes`, a text that is pasted outside the page's other fields is an answer. `ondone` gets `None` if it was refused.
 #[hook]
-pub fn use_answer(persona: PersonaId, takes_pastes: bool, ondone: Callback<bool>) -> Answer {
+pub fn use_answer(persona: PersonaId, takes_pastes: bool, ondone: Callback<Option<WeekImported>>) -> Answer {
     let (texts, _, toaster) = use_frame();
     let (text, imported, action) = (use_state_eq(String::new), use_state_eq(move || recall(persona)), use_action());
     use_effect_with((*imported).clone(), move |done: &Option<WeekImported>| remember(persona, done.as_ref()));
@@ -74,7 +74,7 @@ pub fn use_answer(persona: PersonaId, takes_pastes: bool, ondone: Callback<bool>
                 let result = call(command).await;
                 // the engine's event may come later, and until then the drafts would pass for current
                 invalidate(&[Tag::Posts]);
-                ondone.emit(result.is_ok());
+                ondone.emit(result.as_ref().ok().cloned());
                 let done = result?;
                 let is_rewrite = |post: &PostId| done.changes.iter().any(|change| change.post == *post);
                 let t = texts.post_changes;
@@ -144,7 +144,8 @@ pub fn remarks(done: &WeekImported, drafts: &[&PlannedDraftView], toaster: &Toas
         has_warning && done.doubtful.contains(&draft.post)
     };
     let needs_correction = drafts.iter().any(is_open);
-    let follow_up = done.follow_up.as_ref().filter(|_| needs_correction || done.missing.is_some());
+    let follow_up =
+        done.follow_up.as_ref().filter(|_| done.next.is_none() && (needs_correction || done.missing.is_some()));
     if done.notes.is_empty() && follow_up.is_none() {
         return Html::default();
     }

@@ -5,7 +5,7 @@ use contract::program::OpenLink;
 use contract::week_brief::{GetWeekBrief, WeekBrief};
 use domain::id::PersonaId;
 use futures::channel::oneshot;
-use jiff::civil::Date;
+use ui_state::screens::week_plan::period::Period;
 use yew::prelude::*;
 
 use super::answer::{Answer, FIELD, refusal};
@@ -79,8 +79,9 @@ struct Copied {
     text: String,
 }
 
-pub fn brief_request(persona: PersonaId, from: Option<Date>) -> GetWeekBrief {
-    GetWeekBrief { persona: Some(persona), from, contact_sheet: true, ..GetWeekBrief::default() }
+pub fn brief_request(persona: PersonaId, period: Period) -> GetWeekBrief {
+    let weeks = period.is_grid().then(|| period.weeks.count());
+    GetWeekBrief { persona: Some(persona), from: period.start(), weeks, contact_sheet: true, ..GetWeekBrief::default() }
 }
 
 /// Saves the typed news, and copies the brief that has it. `None` if the clipboard refuses.

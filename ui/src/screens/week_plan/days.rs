@@ -3,13 +3,12 @@
 use contract::week_plan::PlannedDraftView;
 use domain::mutation::When;
 use jiff::civil::{Date, DateTime};
+use ui_state::screens::week_plan::period::WEEK_DAYS;
 use yew::prelude::*;
 
 use crate::i18n::Texts;
 use crate::state::month::moved;
 use crate::state::time::time;
-
-pub const DAYS: i32 = 7;
 
 /// Paths in a box of 100 by 125, one for each day of the week.
 const SKETCHES: [&str; 7] = [
@@ -31,19 +30,21 @@ pub struct Day {
     own_words: Option<String>,
 }
 
-/// The days that have a slot. While none is known, the week from `first` on.
+/// The days of the first week that have a slot. While none is known, the week from `first` on.
 pub fn days_of(slots: &[When], first: Date, drafts: &[&PlannedDraftView]) -> Vec<Day> {
     let day = |date: Date, at: Option<DateTime>| {
         let is_own = |draft: &&&PlannedDraftView| draft.topic.is_own() && draft.when.local.date() == date;
         Day { date, at, own_words: drafts.iter().find(is_own).map(|draft| draft.text.clone()) }
     };
     if slots.is_empty() {
-        return (0..DAYS).map(|ahead| day(moved(first, ahead), None)).collect();
+        return (0..WEEK_DAYS).map(|ahead| day(moved(first, ahead), None)).collect();
     }
-    let mut days: Vec<Day> = slots.iter().map(|slot| day(slot.local.date(), Some(slot.local))).collect();
+    let last = slots.first().map(|slot| moved(slot.local.date(), WEEK_DAYS));
+    let slots = slots.iter().filter(|slot| Some(slot.local.date()) <= last);
+    let mut days: Vec<Day> = slots.map(|slot| day(slot.local.date(), Some(slot.local))).collect();
     // the slot of a kept draft isn't free
     let kept = drafts.iter().filter(|draft| draft.kept && draft.topic.is_own()).map(|draft| draft.when.local);
-    let in_week = kept.filter(|at| (first..moved(first, DAYS)).contains(&at.date()));
+    let in_week = kept.filter(|at| (first..moved(first, WEEK_DAYS)).contains(&at.date()));
     days.extend(in_week.map(|at| day(at.date(), Some(at))));
     days.sort_by_key(|day| day.date);
     days.dedup_by_key(|day| day.date);

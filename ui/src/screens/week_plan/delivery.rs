@@ -1,31 +1,31 @@
 //! The bar below the week: what goes out by itself, what the owner posts, and the button that schedules it.
 
+use std::collections::BTreeSet;
+
 use contract::accounts::ListAccounts;
 use contract::automatic_publishing::GetAutomaticPublishing;
 use contract::phone_page::ListPostedEarly;
 use contract::remote_scheduling::{ListSenders, SentBy};
 use contract::week_plan::PlannedDraftView;
-use contract::week_schedule::{HeldDraft, Hold};
+use contract::week_schedule::{HeldDraft, Hold, NeedsSendoff};
 use domain::account::Account;
 use domain::document::client_decisions::ClientState;
 use domain::id::{AccountId, JobId, PersonaId};
 use domain::network::Network;
+use domain::publishing_service::Service;
 use domain::team::Permission;
 use ui_state::screens::week_plan::SCHEDULE_ALL;
 use yew::prelude::*;
 
 use super::answer::refusal;
-use super::card::element_id;
+use super::month::go_to;
 use super::notices::summary;
 use super::scheduling::Scheduling;
-use super::too_far::{open_again, waits_for};
 use crate::backend::{use_query, use_query_for, use_query_if};
-use crate::components::automatic_publishing::open_again_words;
 use crate::components::{Avatar, Button, Glyph, Icon, Look, To, networks};
 use crate::frame::context::{Clock, use_frame};
 use crate::frame::team::{use_may, use_team};
 use crate::i18n::Texts;
-use crate::platform;
 use crate::route::Route;
 use crate::screens::accounts::{Connect, ConnectDialog};
 use crate::screens::client_review::{ClientMarks, use_client_marks};
@@ -55,6 +55,11 @@ impl<'a> Share<'a> {
         (count > 0).then(|| Self { accounts: used.collect(), posts: count })
     }
 
+    /// Its posts go out with the computer off, except for those that `need_sendoff`.
+    fn is_remote(&self, need_sendoff: usize) -> bool {
+        need_sendoff < self.posts && self.accounts.iter().all(|account| account.remote_scheduling)
+    }
+
     fn networks(&self) -> Vec<Network> {
         let mut all: Vec<Network> = self.accounts.iter().map(|account| account.network).collect();
         all.sort_unstable();
@@ -78,13 +83,21 @@ impl<'a> Share<'a> {
     }
 }
 
-/// `too_far` of the automatic posts wait until their service takes them.
-fn who_posts(automatic: Option<&Share<'_>>, too_far: usize, manual: Option<&Share<'_>>, texts: &'static Texts) -> Html {
+/// So many of the automatic posts `need_sendoff` to run again.
+fn who_posts(
+    automatic: Option<&Share<'_>>,
+    need_sendoff: usize,
+    manual: Option<&Share<'_>>,
+    texts: &'static Texts,
+) -> Html {
     let t = &texts.week_bar;
     let by_itself = automatic.map(|share| {
-        let is_remote = too_far < share.posts && share.accounts.iter().all(|account| account.remote_scheduling);
-        let detail =
-            if is_remote { t.by_themselves(share.posts.saturating_sub(too_far)) } else { t.while_running(share.posts) };
+        let is_remote = share.is_remote(need_sendoff);
+        let detail = if is_remote {
+            t.by_themselves(share.posts.saturating_sub(need_sendoff))
+        } else {
+            t.while_running(share.posts)
+        };
         let hint = is_remote.then(|| texts.automatic_publishing.even_when_off());
         share.view("week-automatic", &t.automatic_on(&networks(&share.networks())), &detail, hint)
     });
@@ -105,6 +118,52 @@ fn who_posts(automatic: Option<&Share<'_>>, too_far: usize, manual: Option<&Shar
     by_itself.into_iter().chain(by_owner).collect()
 }
 
+fn count_posts<'a>(needs: impl Iterator<Item = &'a NeedsSendoff>) -> usize {
+    needs.map(|need| need.post).collect::<BTreeSet<_>>().len()
+}
+
+fn reminder(id: &'static str, headline: String, detail: String, hint: Option<String>) -> Html {
+    html! {
+        <div {id} class="delivery-share" title={hint}>
+            <Glyph icon={Icon::Clock} />
+            <p><b>{ headline }</b><span class="sm muted">{ detail }</span></p>
+        </div>
+    }
+}
+
+/// When Sendoff must send the first post that no scheduler takes.
+fn must_run(needs: &[NeedsSendoff], clock: &Clock) -> Html {
+    let texts = clock.texts;
+    let own = needs.iter().filter(|need| need.from.is_none());
+    let Some(first) = own.clone().next() else { return Html::default() };
+    let headline = texts.month_plan.must_run(&clock.moment(first.by));
+    reminder("must-run", headline, texts.week_bar.while_running(count_posts(own)), None)
+}
+
+/// By when Sendoff must hand over the first post that is too far ahead for its scheduler.
+fn open_again(needs: &[NeedsSendoff], accounts: &[&Account], clock: &Clock) -> Html {
+    let texts = clock.texts;
+    let t = texts.automatic_publishing;
+    let Some((first, from)) = needs.iter().find_map(|need| Some((need, need.from?))) else { return Html::default() };
+    let Some(account) = accounts.iter().find(|account| account.id == first.account) else { return Html::default() };
+    let scheduler = Service::of(account).map_or(account.network.name(), Service::name);
+    let posts = count_posts(needs.iter().filter(|need| need.from.is_some()));
+    let day = |at| texts.time.long_day_in_sentence(clock.local(at).date(), clock.today());
+    let why = t.open_again_why(posts, scheduler, &day(from));
+    reminder("open-again", t.open_again(&day(first.by)), texts.week_bar.too_far(posts, scheduler), Some(why))
+}
+
+fn schedule_label(ready: &[PlannedDraftView], texts: &'static Texts) -> String {
+    let t = texts.month_plan;
+    let stories = ready.iter().filter(|draft| draft.is_story).count();
+    match (ready.len() - stories, stories) {
+        (posts, 0) => texts.week_bar.schedule(posts),
+        (0, _) => t.schedule_stories(stories),
+        (posts, 1) => t.schedule_with_story(posts),
+        (posts, _) => t.schedule_with_stories(posts, stories),
+    }
+}
+
 /// Names what scheduling leaves out, and leads there: the first post to fix, the first to keep, and each Reel that is being made.
 fn left_out(scheduling: &Scheduling, clients: &ClientMarks, texts: &'static Texts, clock: &Clock) -> Html {
     let t = &texts.week_bar;
@@ -123,7 +182,7 @@ fn left_out(scheduling: &Scheduling, clients: &ClientMarks, texts: &'static Text
         };
         let post = draft.post;
         html! {
-            <button type="button" id={(index == 0).then_some("plan-held")} class="btn quiet delivery-held" title={refusal(&held.why, texts)} onclick={move |_| platform::focus_id(&element_id(post))}>
+            <button type="button" id={(index == 0).then_some("plan-held")} class="btn quiet delivery-held" title={refusal(&held.why, texts)} onclick={move |_| go_to(post)}>
                 <Glyph {icon} />{ words }
             </button>
         }
@@ -141,7 +200,7 @@ fn not_ready(changing: &[PlannedDraftView], texts: &'static Texts, clock: &Clock
         count => t.several_not_ready(count),
     };
     html! {
-        <Button id="plan-changing" look={Look::Quiet} icon={Icon::Clock} onclick={move |_: MouseEvent| platform::focus_id(&element_id(post))}>{ words }</Button>
+        <Button id="plan-changing" look={Look::Quiet} icon={Icon::Clock} onclick={move |_: MouseEvent| go_to(post)}>{ words }</Button>
     }
 }
 
@@ -182,13 +241,9 @@ pub fn DeliveryBar(props: &Props) -> Html {
     };
     let manual = Share::of(&accounts, &posts, |account, job| is_open(job) && is_manual(account, job));
     let automatic = Share::of(&accounts, &posts, |account, job| is_open(job) && !is_manual(account, job));
-    let is_handed_over = |job| senders.iter().any(|sender| sender.job == job && sender.by == SentBy::Scheduler);
-    let waits = |post: &PlannedDraftView, account: &Account| {
-        let job = JobId::of(post.post, account.id);
-        let is_automatic = post.accounts.contains(&account.id) && is_open(job) && !is_manual(account, job);
-        is_automatic && !is_handed_over(job) && waits_for(account, post.at, clock.now).is_some()
-    };
-    let too_far = posts.iter().filter(|post| accounts.iter().any(|account| waits(post, account))).count();
+    let is_automatic = |need: &&NeedsSendoff| is_open(JobId::of(need.post, need.account));
+    let needs: Vec<NeedsSendoff> = scheduling.needs_sendoff.iter().filter(is_automatic).copied().collect();
+    let need_sendoff = posts.iter().filter(|post| needs.iter().any(|need| need.post == post.post)).count();
     let is_unanswered = |draft: &&PlannedDraftView| {
         matches!(clients.state(draft.post), Some(ClientState::Waiting | ClientState::Edited))
     };
@@ -210,15 +265,6 @@ pub fn DeliveryBar(props: &Props) -> Html {
             None
         })
     };
-    let again = open_again(state.open_again.clone(), &scheduling.ready, &accounts, clock.now).map(|again| {
-        let (when, why) = open_again_words(&again, texts, &clock);
-        html! {
-            <div id="open-again" class="delivery-share" title={why}>
-                <Glyph icon={Icon::Clock} />
-                <p><b>{ when }</b><span class="sm muted">{ texts.week_bar.too_far(again.posts, again.service.name()) }</span></p>
-            </div>
-        }
-    });
     let onschedule = props.onschedule.clone();
     // a double click on the way to this page must sign nothing off
     let onschedule = Callback::from(move |event: MouseEvent| {
@@ -243,8 +289,9 @@ pub fn DeliveryBar(props: &Props) -> Html {
     html! {
         <>
             <div class="delivery-bar" id="delivery-bar">
-                { who_posts(automatic.as_ref(), too_far, manual.as_ref(), texts) }
-                if let Some(again) = again { { again } }
+                { who_posts(automatic.as_ref(), need_sendoff, manual.as_ref(), texts) }
+                if automatic.as_ref().is_some_and(|share| share.is_remote(need_sendoff)) { { must_run(&needs, &clock) } }
+                { open_again(&needs, &accounts, &clock) }
                 if let Some(onclick) = offer { <Button id="publish-automatically" icon={Icon::Bolt} {onclick}>{ texts.automatic_publishing.offer() }</Button> }
                 if !state.kept_manual.is_empty() {
                     <To id="week-kept" route={Route::Today} class="btn delivery-held">
@@ -265,7 +312,7 @@ pub fn DeliveryBar(props: &Props) -> Html {
                     } else if props.may_edit {
                         if unanswered > 0 { <p id="plan-unanswered" class="row sm"><Glyph icon={Icon::Eye} />{ texts.week_bar.unanswered(unanswered) }</p> }
                         <Button id="plan-schedule-all" look={Look::Go} keys={Cmd::Own(&SCHEDULE_ALL)} disabled={props.is_writing || !has_ready} busy={scheduling.is_busy} onclick={onschedule}>
-                            { texts.week_bar.schedule(scheduling.ready.len()) }
+                            { schedule_label(&scheduling.ready, texts) }
                         </Button>
                     }
                 </div>

@@ -4,6 +4,7 @@ use std::cell::Cell;
 
 use domain::document::client_decisions::ClientState;
 use domain::id::{PersonaId, PostId};
+use jiff::civil::Date;
 use ui_state::screens::week_plan::PLAN_WEEK;
 use yew::prelude::*;
 use yew_router::prelude::use_route;
@@ -19,6 +20,7 @@ use crate::state::keys::Cmd;
 #[derive(Clone, Copy)]
 struct Request {
     persona: Option<PersonaId>,
+    from: Option<Date>,
 }
 
 thread_local! {
@@ -29,6 +31,10 @@ pub(super) fn requested_persona() -> Option<PersonaId> {
     REQUEST.get()?.persona
 }
 
+pub(super) fn requested_day() -> Option<Date> {
+    REQUEST.get()?.from
+}
+
 pub(super) fn take_request() -> bool {
     REQUEST.take().is_some()
 }
@@ -37,7 +43,7 @@ pub(super) fn take_request() -> bool {
 #[hook]
 pub fn use_plan_week() -> Callback<Option<PersonaId>> {
     use_go().reform(|persona| {
-        REQUEST.set(Some(Request { persona }));
+        REQUEST.set(Some(Request { persona, from: None }));
         Route::WeekPlan
     })
 }
@@ -57,18 +63,27 @@ pub struct ButtonProps {
     /// The ideas board has a key of its own for it.
     #[prop_or_default]
     pub on_ideas: bool,
+    /// The first and the last day that the calendar shows, if they are still to come.
+    #[prop_or_default]
+    pub ahead: Option<(Date, Date)>,
 }
 
 /// Starts a plan, or leads to the one that waits.
 #[component]
 pub fn PlanWeekButton(props: &ButtonProps) -> Html {
     let texts = use_texts();
-    let run = use_plan_week().reform(|()| None);
-    let waiting = use_planned_drafts().data.map_or(0, |planned| planned.drafts.len());
+    let from = props.ahead.map(|(first, _)| first);
+    let run = use_go().reform(move |()| {
+        REQUEST.set(Some(Request { persona: None, from }));
+        Route::WeekPlan
+    });
+    let planned = use_planned_drafts().data.unwrap_or_default();
+    let is_shown = |day: Date| props.ahead.is_none_or(|(first, last)| (first..=last).contains(&day));
+    let has_drafts = planned.drafts.iter().any(|draft| is_shown(draft.when.local.date()));
     let keys = props.on_ideas.then_some(Cmd::Own(&PLAN_WEEK));
     use_commands(Vec::from_iter(keys.map(|cmd| Bound { cmd, run: run.clone(), title: None })));
     html! {
-        if waiting > 0 && !props.on_ideas {
+        if has_drafts && !props.on_ideas {
             <To id="review-plan" route={Route::WeekPlan} class="btn plan-entry" title={texts.week_plan.review()}><Glyph icon={Icon::Sparkle} /><span>{ texts.week_plan.review() }</span></To>
         } else {
             <Button id="plan-week" class="plan-entry" title={texts.assistant.plan_week()} icon={Icon::Sparkle} {keys} onclick={run.reform(|_: MouseEvent| ())}><span>{ texts.assistant.plan_week() }</span></Button>

@@ -100,6 +100,8 @@ pub struct Props {
     pub answer: Answer,
     /// The week is being written.
     pub is_running: bool,
+    /// The steps that write the next week are shown, and take the answer.
+    pub has_next_steps: bool,
 }
 
 /// Its chips unfold above the field while something is new or waits.
@@ -113,7 +115,7 @@ pub fn NotesPanel(props: &Props) -> Html {
         true => changes.ask.reform(|()| Request::Box { everyones: false }),
         false => Callback::noop(),
     };
-    let note_box = use_note_box(FIELD, &typed, ".planned-post.current, #plan-more", onsaved);
+    let note_box = use_note_box(FIELD, &typed, ".planned-post.current, .plan-card[tabindex='0'], #plan-more", onsaved);
     let told = props.told.data.clone().unwrap_or_default();
     let wishes = listed(&changes);
     let count = told.notes.len() + told.items.len() + wishes.len();
@@ -145,7 +147,8 @@ pub fn NotesPanel(props: &Props) -> Html {
     }
     let send = changes.ask.reform(|_: MouseEvent| Request::Box { everyones: true });
     let can_send = to_send > 0 && !is_reading;
-    let has_chat = can_send && changes.may_chat && (!changes.is_connected || changes.copied.is_some());
+    let may_chat = changes.may_chat && !props.has_next_steps;
+    let has_chat = can_send && may_chat && (!changes.is_connected || changes.copied.is_some());
     let writer = html! {
         if can_send {
             <div class="notes-writer">

@@ -1,4 +1,4 @@
-//! One persona's week: the header, the posts side by side with the editor beside them, and the bar that schedules them.
+//! One persona's weeks: the header, the posts or the month's grid with the editor beside them, and the bar that schedules them.
 
 use contract::accounts::ListAccounts;
 use contract::plan_warnings::ListPlanWarnings;
@@ -18,19 +18,21 @@ use super::card::{Act, Card, Stage, element_id};
 use super::changes::{Changes, use_week_changes};
 use super::delivery::DeliveryBar;
 use super::discard::{WhyDiscarded, use_discarded};
+use super::month::Month;
+use super::news::start_message;
 use super::notices::{NoAccount, progress, refused, use_connect};
+use super::period::{self, day_of, days_and_arrows, elsewhere, use_period, weeks_choice};
 use super::reels::ReelNeeds;
 use super::scheduling::use_scheduling;
-use super::selection::{GRID, columns, use_selection};
+use super::selection::{GRID, Selection, columns, use_selection};
 use super::settings::SettingsMenus;
+use super::side::{self, Side};
 use super::unchecked::{MissedLastLook, Unchecked};
-use super::writing::use_writing;
+use super::writing::{Shown, use_writing};
 use crate::backend::{use_query, use_query_for};
-use crate::components::{
-    Bar, Button, Glyph, Icon, IconButton, Look, Menu, MenuItem, Skeleton, UnplannedAccounts, view,
-};
+use crate::components::{Bar, Glyph, Icon, IconButton, Menu, MenuItem, Skeleton, UnplannedAccounts, view};
 use crate::frame::context::{use_commands, use_frame};
-use crate::frame::dialogs::use_door;
+use crate::frame::dialogs::{Door, use_door};
 use crate::frame::team::use_reads_only;
 use crate::platform;
 use crate::screens::assistant::{Purpose, failure, use_writer};
@@ -38,7 +40,7 @@ use crate::screens::calendar::{EditorPanel, use_panel};
 use crate::screens::client_review::{ClientMarks, use_client_marks, use_client_menu};
 use crate::screens::looks::{PersonaLookPicker, RedrawQuestion, SuggestedName};
 
-const CHANGE_LOOK: &str = "plan-change-look";
+const MORE: &str = "plan-more";
 const LOOK_PICKER: &str = "plan-look";
 
 fn stage(draft: &PlannedDraftView, run: Option<&PlanRun>, clients: &ClientMarks) -> Stage {
@@ -83,9 +85,29 @@ fn reveal(id: &str) {
     }
 }
 
-fn is_scrolled() -> bool {
-    let page = platform::document().and_then(|document| document.get_element_by_id("week-plan"));
-    page.is_some_and(|page| page.scroll_top() > 0)
+/// Whether the current card's full tile stands beside the grid.
+struct Tile {
+    is_open: bool,
+    open: Callback<PostId>,
+    close: Callback<()>,
+}
+
+/// The post's id passes between its card and its tile, and the focus follows it.
+fn tile_beside(door: &Door, is_grid: bool, selection: &Selection) -> Tile {
+    let follow = |post: Option<PostId>| {
+        platform::after_frame(move || post.iter().for_each(|post| platform::focus_id(&element_id(*post))));
+    };
+    let current = selection.current();
+    let select = selection.select.clone();
+    let open = door.open.reform(move |post: PostId| {
+        select.emit(post);
+        follow(Some(post));
+    });
+    Tile {
+        is_open: door.is_open && is_grid && current.is_some(),
+        open,
+        close: door.close.reform(move |()| follow(current)),
+    }
 }
 
 /// New drafts may come after rows of scheduled posts. In the first row, the notices above them stay in view.
@@ -125,19 +147,26 @@ pub fn Review(props: &Props) -> Html {
     let has_account = use_query_for(Some(persona), ListAccounts {}).data.map(|accounts| !accounts.is_empty());
     let (connect, connect_dialog) = use_connect(persona);
     let look = use_door();
+    let side = use_door();
+    let tile_door = use_door();
+    let (period, turn) = use_period(persona);
+    let is_grid = period.is_grid();
 
     let data = planned.data.clone().unwrap_or_default();
-    let drafts: Vec<PlannedDraftView> = data.drafts.iter().filter(|draft| draft.persona == persona).cloned().collect();
+    let own = data.drafts.iter().filter(|draft| draft.persona == persona).cloned();
+    let (drafts, others): (Vec<_>, Vec<_>) = own.partition(|draft| period.has(day_of(draft, &clock)));
     let run = data.runs.iter().find(|run| run.persona == persona);
     let changes = use_week_changes(persona, &writer);
-    let scheduling = use_scheduling(persona, &drafts, &changes.unsettled());
+    let scheduling = use_scheduling(persona, period, &drafts, &changes.unsettled());
     let close_panel = panel.opened.map(|_| panel.close.clone());
     let has_scheduled = scheduling.is_loading || !scheduling.scheduled.is_empty();
-    let writing = use_writing(persona, props.is_certain, may_edit, close_panel.clone(), has_scheduled);
+    let shown = Shown { period, turn, has_scheduled, missing: scheduling.missing.len() };
+    let writing = use_writing(persona, props.is_certain, may_edit, close_panel.clone(), &shown);
     let add = use_add(persona, writing.onpiece.clone());
 
     let draft_ids: Vec<PostId> = drafts.iter().map(|draft| draft.post).collect();
-    let (discarded, ask_why) = use_discarded(draft_ids.clone());
+    let (discarded, ask_why) = use_discarded(drafts.iter().chain(&others).map(|draft| draft.post).collect());
+    let discarded = discarded.filter(|gone| period.has(day_of(gone, &clock)) && (!is_grid || tile_door.is_open));
     let mut posts: Vec<&PlannedDraftView> = drafts.iter().chain(&scheduling.scheduled).collect();
     posts.sort_by_key(|post| (post.at, post.post));
     let mut cells: Vec<&PlannedDraftView> = posts.iter().copied().chain(&discarded).collect();
@@ -145,15 +174,13 @@ pub fn Review(props: &Props) -> Html {
     let lacks_account = has_account == Some(false);
     let page = writing.page.clone().filter(|_| !lacks_account);
     let has_grid = page.is_none() && !cells.is_empty();
+    let has_month = page.is_none() && is_grid && (has_grid || !lacks_account);
     let is_active = has_grid && panel.opened.is_none();
-    let selection = use_selection(cells.iter().map(|post| post.post).collect(), draft_ids.len(), is_active);
+    let days_of_cells = cells.iter().map(|cell| (cell.post, day_of(cell, &clock))).collect();
+    let selection = use_selection(days_of_cells, period, draft_ids.len(), is_active);
+    let tile = tile_beside(&tile_door, has_month && is_active, &selection);
     let place = cells.iter().position(|cell| Some(cell.post) == *writing.added);
     use_reveal_added(writing.added.clone(), place.filter(|_| is_active));
-    use_effect_with(look.is_open, |is_open| {
-        if *is_open {
-            reveal(LOOK_PICKER);
-        }
-    });
     let acts = use_acts(&panel, selection.select.clone(), ask_why.reform(Some));
     let is_writing = use_until_read(writing.is_running, planned.fetching);
     let days = posts
@@ -165,22 +192,31 @@ pub fn Review(props: &Props) -> Html {
     let schedule = scheduling.run.reform(move |()| close_panel.iter().for_each(|close| close.emit(())));
     let mut commands = Vec::new();
     if has_grid {
-        commands.extend(acts.keys(&selection, may_edit, !drafts.is_empty()));
+        let open_tile = (is_grid && !tile.is_open).then(|| tile.open.clone());
+        commands.extend(acts.keys(&selection, open_tile, may_edit, !drafts.is_empty()));
     }
     if has_grid && may_edit && !is_writing && drafts.len() > scheduling.changing.len() {
         commands.push(bind(&SCHEDULE_ALL, schedule.clone()));
     }
     if panel.opened.is_some() {
         commands.push(bind(&STOP, panel.close.clone()).titled(texts.planner.close_panel()));
-    } else if let Some(stop) = writing.stop.clone().filter(|_| is_writing) {
+    } else if side.is_open {
+        commands.push(bind(&STOP, side.close.clone()).titled(texts.frame.close()));
+    } else if let Some(stop) = writing.stop.clone().filter(|_| is_writing && !tile.is_open) {
         commands.push(bind(&STOP, stop));
     } else if let Some(stop) = changes.stop(selection.current()) {
         commands.push(bind(&STOP, stop));
+    } else if tile.is_open {
+        commands.push(bind(&STOP, tile.close.clone()).titled(texts.frame.close()));
     }
     commands.extend(may_edit.then(|| bind(&PIECE, add.open_piece.clone())));
     use_commands(commands);
 
     let mut menu = Vec::new();
+    if may_edit && has_grid {
+        let open = look.open.reform(|()| platform::after_frame(|| reveal(LOOK_PICKER)));
+        menu.push(MenuItem::emitting(texts.week_bar.change_look(), open).icon(Icon::Card));
+    }
     if may_edit {
         menu.extend(writing.menu.iter().chain(&add.menu).chain(&client_menu.item).cloned());
     }
@@ -189,16 +225,8 @@ pub fn Review(props: &Props) -> Html {
         let discard = move || toaster.run(DiscardPlannedDrafts { posts: posts.clone() }, t.discarded_all(posts.len()));
         menu.push(MenuItem::new(t.discard_all(), discard).icon(Icon::Trash).danger());
     }
-    let sub = match days {
-        _ if page.is_some() => writing.sub.clone(),
-        Some((first, last)) => {
-            let days = if first == last { texts.time.date(first) } else { texts.time.days(first, last) };
-            Some(format!("{days} · {}", texts.week_bar.posts(posts.len())))
-        }
-        None => None,
-    };
 
-    let tiles = cells.iter().map(|&draft| {
+    let full_tile = |draft: &PlannedDraftView| {
         let post = draft.post;
         let is_current = selection.current() == Some(post);
         if discarded.as_ref().is_some_and(|gone| gone.post == post) {
@@ -213,68 +241,91 @@ pub fn Review(props: &Props) -> Html {
             <Card key={post.to_string()} draft={draft.clone()} {checks} {lacks_word_lists} {stage} {is_current} may_ask={may_edit} {scheduled}
                 may_edit={may_edit && !scheduled} may_confirm={may_edit && scheduled} {is_refused} clients={clients.clone()} onsend={client_menu.send.clone()} act={acts.run.clone()} />
         }
-    });
-    let tiles: Html = tiles.collect();
-    let grid = view(&planned, html! { <Skeleton rows=6 /> }, |_| match has_grid {
-        true => {
-            html! { <div id={GRID} class="planned-posts">{ tiles }if may_edit && !lacks_account { { add.tile.clone() } }</div> }
-        }
-        false => html! { if !lacks_account { <Skeleton rows=6 /> } },
-    });
-    let toggle_look = {
-        let is_open = look.is_open;
-        let toggle = if is_open { look.close.clone() } else { look.open.clone() };
-        // closing it out of sight would seem to do nothing
-        Callback::from(
-            move |_: MouseEvent| if is_open && is_scrolled() { reveal(LOOK_PICKER) } else { toggle.emit(()) },
-        )
     };
-    let close_look = look.close.reform(|_: MouseEvent| platform::focus_id(CHANGE_LOOK));
+    let grid = view(&planned, html! { <Skeleton rows=6 /> }, |_| {
+        html! {
+            if has_month {
+                <Month {persona} {period} posts={posts.iter().copied().cloned().collect::<Vec<_>>()} scheduling={scheduling.clone()} clients={clients.clone()}
+                    current={selection.current()} has_tile={tile.is_open} writing={writing.week} onselect={selection.select.clone()} onopen={tile.open.clone()} />
+            } else if has_grid {
+                <div id={GRID} class="planned-posts">{ cells.iter().copied().map(&full_tile).collect::<Html>() }if may_edit && !lacks_account { { add.tile.clone() } }</div>
+            } else if !lacks_account {
+                <Skeleton rows=6 />
+            }
+        }
+    });
+    let opened_tile = cells.iter().copied().filter(|cell| tile.is_open && Some(cell.post) == selection.current());
+    let opened_tile: Html = opened_tile.map(&full_tile).collect();
+    let close_look = look.close.reform(|_: MouseEvent| platform::focus_id(MORE));
     let shows_look = has_grid && look.is_open;
-    let is_all_scheduled = has_grid && drafts.is_empty() && !posts.is_empty();
+    let may_show_side = has_account == Some(true) && panel.opened.is_none();
+    let with_side = may_show_side && has_month && !tile.is_open;
+    let toggle_side = match side.is_open {
+        true => side.close.reform(|_: MouseEvent| ()),
+        false => side.open.reform(|_: MouseEvent| platform::focus_when_drawn(side::SIDE)),
+    };
+    let sub = days_and_arrows(period, writing.is_blank, &writing.turn, &clock);
+    let has_bar = page.is_none() && !posts.is_empty() && !lacks_account;
+    let planned_page = html! {
+        <>
+            if is_writing { { progress(run, writing.waiting, writing.stop.as_ref(), texts) } }
+            <div id="week-plan" class={classes!("week-plan", is_grid.then_some("several"))} tabindex="-1" data-writing={is_writing.to_string()}>
+                if shows_look {
+                    <section id={LOOK_PICKER} class="card plan-look" tabindex="-1" aria-label={texts.looks.title()}>
+                        <PersonaLookPicker {persona} />
+                        <IconButton icon={Icon::Cross} label={texts.frame.close()} onclick={close_look} />
+                    </section>
+                }
+                if let Some(error) = &scheduling.error { { failure(error, texts) } }
+                { writing.above.clone() }
+                if may_edit { <RedrawQuestion {persona} at_once=true /><SuggestedName {persona} /><UnplannedAccounts {persona} /> }
+                if lacks_account && (may_edit || !has_grid) { <NoAccount onconnect={connect} /> }
+                if may_edit && has_grid { <ReelNeeds {persona} reels={reels.clone()} /> }
+                if !is_writing && !lacks_account { { refused(&scheduling.held, &reels, &acts.run.reform(|post| (post, Act::Edit)), texts, &clock) } }
+                if may_edit && !is_writing { <MissedLastLook {persona} checks={checks.clone()} /> }
+                { grid }
+                if may_edit { { add.notice.clone() } }
+                if !is_writing { <Unchecked {persona} checks={checks.clone()} may_chat={may_edit && !lacks_account && !writer.is_local_only} /> }
+            </div>
+            if has_grid || has_month { { writing.below.clone() } }
+        </>
+    };
     let screen = html! {
         <div class={classes!("planner", panel.opened.map(|_| "with-panel"))}>
             <div class="planner-main">
-                <Bar title={t.title()} sub={html! { if let Some(sub) = sub { { sub } } }}>
+                <Bar title={period::title(period, texts)} {sub}>
                     { props.choice.clone() }
-                    if may_edit && has_account == Some(true) && panel.opened.is_none() { <SettingsMenus {persona} /> }
+                    if may_edit && may_show_side { <SettingsMenus {persona} /> }
+                    { weeks_choice(period, &writing.turn, texts) }
                     { writing.header.clone() }
-                    if may_edit && is_all_scheduled {
-                        <Button id="plan-next-week" look={Look::Quiet} onclick={writing.plan_following.reform(|_: MouseEvent| ())}>{ t.plan_following() }</Button>
-                    }
-                    if may_edit && has_grid {
-                        <button type="button" id={CHANGE_LOOK} class="btn quiet" aria-expanded={shows_look.to_string()} onclick={toggle_look}>{ texts.week_bar.change_look() }</button>
+                    if may_show_side {
+                        <button type="button" id={side::TOGGLE} class="btn quiet plan-entry" title={texts.week_bar.side()} aria-expanded={side.is_open.to_string()} onclick={toggle_side}>
+                            <Glyph icon={Icon::Idea} /><span>{ texts.week_bar.side() }</span>
+                        </button>
                     }
                     if !menu.is_empty() {
-                        <Menu id="plan-more" label={texts.inbox.more()} trigger={html! { <Glyph icon={Icon::More} /> }} items={menu} class={classes!("btn", "quiet", "icon-only")} end=true />
+                        <Menu id={MORE} label={texts.inbox.more()} trigger={html! { <Glyph icon={Icon::More} /> }} items={menu} class={classes!("btn", "quiet", "icon-only")} end=true />
                     }
                 </Bar>
-                if let Some(page) = page {
-                    { page }
-                } else {
-                    if is_writing { { progress(run, writing.waiting, writing.stop.as_ref(), texts) } }
-                    <div id="week-plan" class="week-plan" tabindex="-1" data-writing={is_writing.to_string()}>
-                        if shows_look {
-                            <section id={LOOK_PICKER} class="card plan-look" tabindex="-1" aria-label={texts.looks.title()}>
-                                <PersonaLookPicker {persona} />
-                                <IconButton icon={Icon::Cross} label={texts.frame.close()} onclick={close_look} />
-                            </section>
-                        }
-                        if let Some(error) = &scheduling.error { { failure(error, texts) } }
-                        { writing.above.clone() }
-                        if may_edit { <RedrawQuestion {persona} at_once=true /><SuggestedName {persona} /><UnplannedAccounts {persona} /> }
-                        if lacks_account && (may_edit || !has_grid) { <NoAccount onconnect={connect} /> }
-                        if may_edit && has_grid { <ReelNeeds {persona} reels={reels.clone()} /> }
-                        if !is_writing && !lacks_account { { refused(&scheduling.held, &reels, &acts.run.reform(|post| (post, Act::Edit)), texts, &clock) } }
-                        if may_edit && !is_writing { <MissedLastLook {persona} checks={checks.clone()} /> }
-                        { grid }
-                        if may_edit { { add.notice.clone() } }
-                        if !is_writing { <Unchecked {persona} checks={checks.clone()} may_chat={may_edit && !lacks_account && !writer.is_local_only} /> }
+                <div class={classes!("plan-body", with_side.then_some("with-side"))}>
+                    <div class="plan-main">
+                        if !is_writing { { elsewhere(period, &others, &writing.turn, &clock) } }
+                        { page.unwrap_or(planned_page) }
                     </div>
-                    if has_grid { { writing.below.clone() } }
-                    if !posts.is_empty() && !lacks_account {
-                        <DeliveryBar {persona} scheduling={scheduling.clone()} {may_edit} {is_writing} onschedule={schedule} />
+                    if tile.is_open {
+                        <div id="plan-tile" class="plan-tile">
+                            <IconButton id="plan-tile-close" icon={Icon::Cross} label={texts.frame.close()} onclick={tile.close.reform(|_: MouseEvent| ())} />
+                            { opened_tile }
+                        </div>
                     }
+                    if with_side || (may_show_side && side.is_open) {
+                        <Side {persona} days={(period.first, period.last)} {may_edit} onsay={side.close.reform(start_message)} is_open={side.is_open} onclose={side.close.clone()} />
+                    }
+                </div>
+                if has_bar {
+                    <DeliveryBar {persona} scheduling={scheduling.clone()} {may_edit} {is_writing} onschedule={schedule} />
+                } else {
+                    { writing.bar.clone() }
                 }
             </div>
             <EditorPanel panel={panel.clone()} />

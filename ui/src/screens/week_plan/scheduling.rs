@@ -1,4 +1,4 @@
-//! Scheduling the week: what it would take, what it leaves out, and what is already scheduled.
+//! Scheduling the weeks that are shown: what it would take, what it leaves out, and what is already scheduled.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -6,11 +6,14 @@ use std::rc::Rc;
 use contract::ApiError;
 use contract::posts::SignOff;
 use contract::week_plan::{PlannedDraftView, PlannedDraftsScheduled, SchedulePlannedDrafts};
-use contract::week_schedule::{GetWeekSchedule, HeldDraft, UnconfirmedPost, WeekSchedule};
+use contract::week_schedule::{HeldDraft, NeedsSendoff, UnconfirmedPost, WeekSchedule};
 use domain::id::{PersonaId, PostId};
+use domain::mutation::When;
+use ui_state::screens::week_plan::period::Period;
 use yew::prelude::*;
 
 use super::notices::summary;
+use super::period::{day_of, schedule_request};
 use super::tile::caption;
 use crate::backend::{call, use_action, use_query};
 use crate::frame::context::{Toaster, Undoable, use_frame};
@@ -40,6 +43,10 @@ pub struct Scheduling {
     pub in_review: Vec<PostId>,
     /// Those of them that were changed, and go out only after `confirm`.
     pub unconfirmed: Vec<PostId>,
+    /// The slots that have no post.
+    pub missing: Vec<When>,
+    /// Of `ready`, and of the posts that are scheduled in any week. The soonest is first.
+    pub needs_sendoff: Vec<NeedsSendoff>,
     /// Takes back the last `run`, while its posts are still scheduled.
     pub undo: Option<u64>,
     pub is_loading: bool,
@@ -66,11 +73,16 @@ async fn sign_off(posts: Vec<UnconfirmedPost>, toaster: Toaster) -> Result<(), A
     refusal.map_or(Ok(()), Err)
 }
 
-/// `drafts` are the persona's, by time. The `unsettled` ones are left out.
+/// `drafts` are the period's, by time. The `unsettled` ones are left out.
 #[hook]
-pub fn use_scheduling(persona: PersonaId, drafts: &[PlannedDraftView], unsettled: &BTreeSet<PostId>) -> Scheduling {
-    let (texts, _, toaster) = use_frame();
-    let query = use_query(GetWeekSchedule { persona: Some(persona), ..GetWeekSchedule::default() });
+pub fn use_scheduling(
+    persona: PersonaId,
+    period: Period,
+    drafts: &[PlannedDraftView],
+    unsettled: &BTreeSet<PostId>,
+) -> Scheduling {
+    let (texts, clock, toaster) = use_frame();
+    let query = use_query(schedule_request(persona, period));
     let action = use_action();
     let sent = use_state(|| None::<Rc<Sent>>);
     let week: Rc<WeekSchedule> = query.data.clone().unwrap_or_default();
@@ -93,7 +105,7 @@ pub fn use_scheduling(persona: PersonaId, drafts: &[PlannedDraftView], unsettled
     // the two lists arrive one after the other, and a tile must not vanish in between
     let in_between = sent.iter().flat_map(|sent| &sent.drafts).filter(|draft| week.ready.contains(&draft.post));
     let mut scheduled: Vec<PlannedDraftView> = week.scheduled.iter().chain(in_between).cloned().collect();
-    scheduled.retain(|post| !is_draft(post.post));
+    scheduled.retain(|post| !is_draft(post.post) && period.has(day_of(post, &clock)));
     let is_scheduled = |post: &PostId| scheduled.iter().any(|one| one.post == *post);
     let in_review = week.in_review.iter().copied().filter(is_scheduled).collect();
     let unconfirmed = week.unconfirmed.iter().map(|one| one.post).filter(is_scheduled).collect();
@@ -101,13 +113,19 @@ pub fn use_scheduling(persona: PersonaId, drafts: &[PlannedDraftView], unsettled
     let undo =
         done.filter(|done| done.scheduled.iter().chain(&done.in_review).all(is_scheduled)).and_then(|it| it.undo);
 
+    let is_free = |slot: &&When| !query.previous && drafts.iter().all(|draft| draft.when.local != slot.local);
+    let missing = week.missing.iter().filter(is_free).cloned().collect();
+    let goes_out = |need: &&NeedsSendoff| ready.iter().chain(&week.scheduled).any(|post| post.post == need.post);
+    let needs_sendoff = week.needs_sendoff.iter().filter(goes_out).copied().collect();
+
     let confirm = {
         let action = action.clone();
         let toaster = toaster.clone();
         let is_contradicted = |one: &UnconfirmedPost| {
             week.scheduled.iter().any(|view| view.post == one.post && !view.contradictions.is_empty())
         };
-        let (contradicted, posts): (Vec<_>, Vec<_>) = week.unconfirmed.clone().into_iter().partition(is_contradicted);
+        let shown = week.unconfirmed.iter().copied().filter(|one| is_scheduled(&one.post));
+        let (contradicted, posts): (Vec<_>, Vec<_>) = shown.partition(is_contradicted);
         Callback::from(move |()| {
             if !contradicted.is_empty() {
                 toaster.complain(texts.plan_warnings.not_confirmed(contradicted.len()));
@@ -150,6 +168,8 @@ pub fn use_scheduling(persona: PersonaId, drafts: &[PlannedDraftView], unsettled
         scheduled,
         in_review,
         unconfirmed,
+        missing,
+        needs_sendoff,
         undo,
         is_loading: query.data.is_none() && query.error.is_none(),
         is_busy: action.is_busy(),

@@ -1,6 +1,8 @@
 //! The selected cell of the plan's grid. It is the one that has the focus, or had it last.
 
 use domain::id::PostId;
+use jiff::civil::Date;
+use ui_state::screens::week_plan::period::Period;
 use yew::prelude::*;
 
 use super::card::element_id;
@@ -20,6 +22,9 @@ pub fn columns() -> isize {
 pub struct Selection {
     /// The posts, and the question in a discarded one's place.
     cells: Vec<PostId>,
+    /// The day of each.
+    days: Vec<Date>,
+    period: Period,
     index: usize,
     /// Tells it which cell has got the focus.
     pub select: Callback<PostId>,
@@ -30,7 +35,8 @@ pub struct Selection {
 /// While the grid `is_active`, a focus that has lost its element comes here: after the editor closes, or when one of the
 /// `drafts` is discarded or scheduled.
 #[hook]
-pub fn use_selection(cells: Vec<PostId>, drafts: usize, is_active: bool) -> Selection {
+pub fn use_selection(cells: Vec<(PostId, Date)>, period: Period, drafts: usize, is_active: bool) -> Selection {
+    let (cells, days): (Vec<PostId>, Vec<Date>) = cells.into_iter().unzip();
     let selected = use_state_eq(|| None::<PostId>);
     let last_index = use_mut_ref(|| 0_usize);
     let found = cells.iter().position(|post| Some(*post) == *selected);
@@ -46,7 +52,7 @@ pub fn use_selection(cells: Vec<PostId>, drafts: usize, is_active: bool) -> Sele
             element.iter().for_each(platform::focus_in_place);
         }
     });
-    Selection { cells, index, select: selected.setter().to_callback().reform(Some) }
+    Selection { cells, days, period, index, select: selected.setter().to_callback().reform(Some) }
 }
 
 impl Selection {
@@ -56,7 +62,7 @@ impl Selection {
 
     /// It asks the page, because a key can come before the last move is drawn.
     fn focused(&self) -> Option<usize> {
-        let cell = platform::focused()?.closest(".planned-post, .plan-why").ok()??.id();
+        let cell = platform::focused()?.closest(".planned-post, .plan-why, .plan-card").ok()??.id();
         self.cells.iter().position(|post| element_id(*post) == cell)
     }
 
@@ -68,6 +74,16 @@ impl Selection {
             platform::focus_id(&element_id(post));
         }
         Some(post)
+    }
+
+    pub fn step_row(&self, is_down: bool) {
+        if !self.period.is_grid() {
+            return self.step(if is_down { columns() } else { -columns() });
+        }
+        let next = self.period.in_next_row(&self.days, self.focused().unwrap_or(self.index), is_down);
+        if let Some(post) = next.and_then(|next| self.cells.get(next)) {
+            platform::focus_id(&element_id(*post));
+        }
     }
 
     pub fn step(&self, by: isize) {

@@ -16,7 +16,7 @@ use super::stuck::Stuck;
 use crate::backend::{Query, use_action, use_query};
 use crate::components::{Button, Icon, Look, Notice, NoticeTone, To};
 use crate::frame::context::{Offers, use_frame};
-use crate::i18n::use_texts;
+use crate::i18n::{Texts, use_texts};
 use crate::platform;
 use crate::route::Route;
 use crate::screens::assistant::{Purpose, Who, WriterControl};
@@ -54,6 +54,15 @@ pub struct Props {
     /// Opens the week's questions.
     pub onask: Callback<()>,
     pub onshort: Callback<bool>,
+}
+
+/// Who gets the business's facts.
+pub fn write_hint(who: &Who, is_local_only: bool, texts: &'static Texts) -> String {
+    match who.connected() {
+        Some(writer) => writer.destination(texts),
+        None if is_local_only => texts.unwritten_week.local_only().to_owned(),
+        None => texts.unwritten_week.write_hint().to_owned(),
+    }
 }
 
 #[component]
@@ -96,18 +105,16 @@ pub fn Unwritten(props: &Props) -> Html {
     let read = |why: Reading| after_saving(reading.setter().to_callback().reform(move |()| Some(why)));
     let has_chat = props.has_chat;
     let connected = props.who.connected();
-    let hint = match connected {
-        Some(writer) => writer.destination(texts),
-        None if props.is_local_only => t.local_only().to_owned(),
-        None => t.write_hint().to_owned(),
-    };
+    let hint = write_hint(&props.who, props.is_local_only, texts);
+    let label =
+        props.request.weeks.map_or_else(|| t.write().to_owned(), |weeks| texts.month_plan.write(usize::from(weeks)));
     let steps = html! {
         if has_chat {
             <Chat request={props.request.clone()} brief={props.brief.clone()} answer={props.answer.clone()} typed={typed.clone()} {is_busy}
                 reading={reading.clone()} onread={read(Reading::First)} onshort={props.onshort.clone()} />
         } else {
             <div class="unwritten-model">
-                <Button id={WRITE} look={Look::Go} icon={Icon::Sparkle} busy={is_busy} onclick={after_saving(props.onwrite.clone())}>{ t.write() }</Button>
+                <Button id={WRITE} look={Look::Go} icon={Icon::Sparkle} busy={is_busy} onclick={after_saving(props.onwrite.clone())}>{ label }</Button>
                 <p class="hint">{ hint }</p>
             </div>
         }

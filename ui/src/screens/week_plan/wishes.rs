@@ -8,10 +8,10 @@ use yew::prelude::*;
 
 use super::acts::bind;
 use super::answer::{Answer, FIELD, refusal};
-use super::card::element_id;
 use super::changes::use_changes;
 use super::chat::paste_step;
 use super::contact_sheet::ContactSheet;
+use super::month::go_to;
 use crate::backend::use_query_if;
 use crate::components::{Button, Dialog, Glyph, Icon, IconButton, Look, Notice, NoticeTone, Picture};
 use crate::frame::context::{use_commands, use_frame};
@@ -62,7 +62,7 @@ pub fn WishChips(props: &ChipsProps) -> Html {
         html! {
             <li key={change.id.to_string()} class="note-chip wish">
                 if let Some(image) = &change.image { <Picture media={image.media} alt="" size={ImageSize::Thumb} /> }
-                <button type="button" class="note-text" title={change.title.clone()} onclick={move |_: MouseEvent| platform::focus_id(&element_id(post))}>
+                <button type="button" class="note-text" title={change.title.clone()} onclick={move |_: MouseEvent| go_to(post)}>
                     <span class="sm note-kind">{ day }if let Some(state) = state { { " · " }<bdi>{ state }</bdi> }</span>
                     <span class="note-words" dir="auto">{ t.wish_name(&change.wish) }</span>
                 </button>

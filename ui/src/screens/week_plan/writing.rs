@@ -1,31 +1,35 @@
 //! Writing a week, by a chat, a model or the rules. It decides when the unwritten week is shown instead of the posts.
 
 use contract::accounts::ListAccounts;
+use contract::models::ModelFault;
 use contract::news::ListNotes;
 use contract::week_brief::{PieceDrafted, WeekImported};
-use contract::week_plan::{CancelDraftWeek, DraftWeek, DraftedBy, PlanStep, PlannedDraftView, ShortContext, Shortfall};
-use contract::week_schedule::GetWeekSchedule;
+use contract::week_plan::{
+    CancelDraftWeek, DraftWeek, DraftedBy, PlanRun, PlanStep, PlannedDraftView, ShortContext, Shortfall,
+};
 use domain::document::client_decisions::ClientState;
 use domain::id::{PersonaId, PostId};
-use domain::job::{DAY_S, plus};
 use jiff::civil::Date;
 use ui_state::screens::week_plan::CHAT;
+use ui_state::screens::week_plan::period::{Period, WEEK_DAYS, Weeks};
 use yew::prelude::*;
 
 use super::answer::{left_over, remarks, use_answer};
 use super::calendar::use_planned_drafts;
 use super::chat::{COPY, brief_request};
-use super::days::{DAYS, days_of};
+use super::days::days_of;
 use super::entry::take_request;
 use super::lessons::Lessons;
+use super::next_week::{NextSteps, ask_missing, write_bar};
 use super::notes_panel::NotesPanel;
 use super::notices::progress;
+use super::period::day_of;
 use super::stopped::Stopped;
 use super::stuck::QuestionsDialog;
-use super::unwritten::{Unwritten, WRITE};
+use super::unwritten::{Unwritten, WRITE, write_hint};
 use crate::backend::{use_action, use_query, use_query_for, use_query_if};
 use crate::components::{Button, Dialog, Icon, Look, MenuItem, Notice, Skeleton};
-use crate::frame::context::{Bound, use_commands, use_frame};
+use crate::frame::context::{Bound, use_clock, use_commands, use_frame};
 use crate::platform;
 use crate::screens::assistant::{Purpose, WeeklyOffer, Who, use_writer};
 use crate::screens::client_review::use_client_marks;
@@ -33,36 +37,42 @@ use crate::screens::reels::Renders;
 use crate::state::keys::Cmd;
 use crate::state::month::moved;
 
-/// A week starts this long from now.
-const LEAD_S: i64 = 30 * 60;
+/// The weeks that the page shows.
+pub struct Shown {
+    pub period: Period,
+    pub turn: Callback<(Date, Weeks)>,
+    /// They have scheduled posts, or that isn't known yet.
+    pub has_scheduled: bool,
+    /// How many of their slots have no post.
+    pub missing: usize,
+}
 
 pub struct Writing {
     /// The unwritten week, with its own bar. It replaces the posts.
     pub page: Option<Html>,
-    /// The days of `page`.
-    pub sub: Option<String>,
+    /// `page` is for days that have no draft.
+    pub is_blank: bool,
     pub header: Html,
     /// What stands above the posts.
     pub above: Html,
-    /// The box for notes, below the posts.
+    /// A chat's next steps and the box for notes, below the posts.
     pub below: Html,
+    /// Writes several weeks that have no post yet.
+    pub bar: Html,
+    /// The first day of the one of several weeks that is being written.
+    pub week: Option<Date>,
     pub is_running: bool,
     /// What is said while there is nothing to count.
     pub waiting: &'static str,
     /// An import can't be stopped.
     pub stop: Option<Callback<()>>,
     pub menu: Vec<MenuItem>,
-    pub plan_following: Callback<()>,
+    /// Turns to other weeks, and shows their posts.
+    pub turn: Callback<(Date, Weeks)>,
     pub onpiece: Callback<PieceDrafted>,
     pub dialogs: Html,
     /// The first draft that the rules have just added, until it has been shown.
     pub added: UseStateHandle<Option<PostId>>,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Week {
-    This,
-    Following,
 }
 
 /// What the user has asked to see.
@@ -74,7 +84,7 @@ enum Wish {
     Posts,
     /// "Plan my week" on another page. Once the drafts are known, it means those that wait, or else the unwritten week.
     Plan,
-    Unwritten(Week),
+    Unwritten,
     /// The chat's steps, for one long piece.
     Piece(PieceDrafted),
 }
@@ -89,10 +99,36 @@ enum Sheet {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ChatInstead {
     ForWeek,
-    /// The posts that the writer didn't finish in the week from this day.
-    ForMissing {
-        from: Option<Date>,
-    },
+    /// The posts that the writer didn't finish.
+    ForMissing,
+}
+
+fn period_of(run: &PlanRun, today: Date) -> Period {
+    Period::new(run.from.unwrap_or(today), Weeks::of(run.weeks), today, false)
+}
+
+/// Turns to new drafts that are all in other weeks, once they are listed.
+#[hook]
+fn use_follow_added(shown: &Shown) -> Callback<Vec<PostId>> {
+    let clock = use_clock();
+    let planned = use_planned_drafts().data.unwrap_or_default();
+    let added = use_state_eq(Vec::<PostId>::new);
+    let set = added.setter().to_callback();
+    let listed = planned.drafts.iter().filter(|draft| added.contains(&draft.post));
+    let days: Vec<Date> = listed.map(|draft| day_of(draft, &clock)).collect();
+    use_effect_with(days, {
+        let set = set.clone();
+        let period = shown.period;
+        let turn = shown.turn.clone();
+        move |days: &Vec<Date>| {
+            let Some(first) = days.first() else { return };
+            set.emit(Vec::new());
+            if !days.iter().any(|day| period.has(*day)) {
+                turn.emit((*first, period.weeks));
+            }
+        }
+    });
+    set
 }
 
 /// A request to plan is followed only if it `is_certain` to mean this persona. `close_panel` is there while the editor is open.
@@ -102,11 +138,13 @@ pub fn use_writing(
     is_certain: bool,
     may_edit: bool,
     close_panel: Option<Callback<()>>,
-    just_scheduled: bool,
+    shown: &Shown,
 ) -> Writing {
     let (texts, clock, toaster) = use_frame();
     let t = texts.week_plan;
+    let Shown { period, has_scheduled, missing, .. } = *shown;
     let planned = use_planned_drafts();
+    let follow = use_follow_added(shown);
     let clients = use_client_marks();
     let writer = use_writer(Purpose::Week, Some(persona));
     let has_account = use_query_for(Some(persona), ListAccounts {}).data.map(|accounts| !accounts.is_empty());
@@ -125,42 +163,32 @@ pub fn use_writing(
     });
 
     let data = planned.data.clone().unwrap_or_default();
-    let drafts: Vec<&PlannedDraftView> = data.drafts.iter().filter(|draft| draft.persona == persona).collect();
+    let all: Vec<&PlannedDraftView> = data.drafts.iter().filter(|draft| draft.persona == persona).collect();
+    let drafts = Vec::from_iter(all.iter().copied().filter(|draft| period.has(day_of(draft, &clock))));
     let run = data.runs.iter().find(|run| run.persona == persona);
     let connected = writer.who.connected();
     let may_plan = may_edit && has_account == Some(true);
     let may_chat = may_plan && !is_local_only;
-    let week = if *wish == Wish::Unwritten(Week::Following) { Week::Following } else { Week::This };
     let piece = if let Wish::Piece(piece) = &*wish { Some(piece) } else { None };
-    let today = clock.today();
-    let schedule = use_query_if(
-        (week == Week::Following).then_some(GetWeekSchedule { persona: Some(persona), ..GetWeekSchedule::default() }),
-    )
-    .data;
-    // a week that is planned after today's slot ends on this weekday, so the following one starts a day later
-    let this_week_ends = plus(clock.now, i64::from(DAYS) * DAY_S + LEAD_S);
-    let is_on_last_day =
-        |draft: &PlannedDraftView| draft.when.local.date() == moved(today, DAYS) && draft.at < this_week_ends;
-    let scheduled = schedule.iter().flat_map(|schedule| &schedule.scheduled);
-    let ends_late = drafts.iter().copied().chain(scheduled).any(is_on_last_day);
-    let first_day = move |week: Week| (week == Week::Following).then(|| moved(today, DAYS + i32::from(ends_late)));
-    let from = match *instead {
-        Some(ChatInstead::ForMissing { from }) => from,
-        Some(ChatInstead::ForWeek) | None => first_day(week),
-    };
 
     let onanswer = {
         let wish = wish.clone();
         let shortfall = shortfall.setter();
         let instead = instead.setter();
-        Callback::from(move |is_imported: bool| {
+        let follow = follow.clone();
+        let turn = shown.turn.clone();
+        Callback::from(move |imported: Option<WeekImported>| {
             shortfall.set(None);
-            if is_imported {
+            if let Some(done) = imported {
                 instead.set(None);
                 wish.set(Wish::Nothing);
+                match done.next {
+                    Some(next) => turn.emit((next.from, Weeks::of(Some(next.weeks)))),
+                    None => follow.emit(done.added),
+                }
             } else if !matches!(*wish, Wish::Piece(_)) && !super::wishes::is_chat_shown() {
                 // the refused text is shown in its field
-                wish.set(Wish::Unwritten(week));
+                wish.set(Wish::Unwritten);
             }
         })
     };
@@ -201,26 +229,38 @@ pub fn use_writing(
         let wish = wish.setter();
         let imported = answer.imported.setter();
         let instead = instead.setter();
-        start.reform(move |(from, by): (Option<Date>, DraftedBy)| {
+        start.reform(move |(period, by): (Period, DraftedBy)| {
             wish.set(Wish::Posts);
             imported.set(None);
             instead.set(None);
-            DraftWeek { from, by: Some(by), ..DraftWeek::default() }
+            let weeks = period.is_grid().then(|| period.weeks.count());
+            DraftWeek { from: period.start(), weeks, by: Some(by), ..DraftWeek::default() }
         })
     };
-    let write_week = {
+    let open_chat = {
+        let wish = wish.setter();
+        let instead = instead.setter();
+        Callback::from(move |chat: Option<ChatInstead>| {
+            instead.set(chat);
+            wish.set(Wish::Unwritten);
+            platform::focus_when_drawn(COPY);
+        })
+    };
+    let write = |chat: Option<ChatInstead>| {
         let writer = writer.clone();
         let fill = fill.clone();
+        let open_chat = open_chat.clone();
         let carry_on = Callback::from(move |who: Who| match who {
-            Who::Connected(_) => fill.emit((from, DraftedBy::Writer)),
-            Who::Paste | Who::Nobody => platform::focus_when_drawn(COPY),
+            Who::Connected(_) => fill.emit((period, DraftedBy::Writer)),
+            Who::Paste | Who::Nobody => open_chat.emit(chat),
         });
         Callback::from(move |()| writer.with(carry_on.clone()))
     };
+    let fill_by_rules = fill.reform(move |()| (period, DraftedBy::Rules));
     let revise = start.reform(|by: DraftedBy| DraftWeek { write_only: true, by: Some(by), ..DraftWeek::default() });
     // answers that were given before the persona had an account get it now
     let lacks_account =
-        drafts.iter().any(|draft| draft.accounts.is_empty() && draft.topic.is_own() && draft.is_unwritten());
+        all.iter().any(|draft| draft.accounts.is_empty() && draft.topic.is_own() && draft.is_unwritten());
     use_effect_with(may_plan && lacks_account, {
         let revise = revise.clone();
         move |is_due: &bool| {
@@ -241,16 +281,18 @@ pub fn use_writing(
     use_effect_with((*wish == Wish::Plan && planned.data.is_some()).then_some(awaits_review), {
         let wish = wish.setter();
         move |awaits_review: &Option<bool>| match awaits_review {
-            Some(true) => wish.set(Wish::Posts),
-            Some(false) => wish.set(Wish::Unwritten(Week::This)),
+            Some(false) if !period.is_grid() => wish.set(Wish::Unwritten),
+            Some(_) => wish.set(Wish::Posts),
             None => {}
         }
     });
     let is_wanted = match *wish {
-        Wish::Nothing => !just_scheduled && if may_edit { has_only_material } else { drafts.is_empty() },
-        Wish::Posts => !just_scheduled && drafts.is_empty(),
+        // the grid shows empty weeks too
+        Wish::Nothing | Wish::Posts | Wish::Plan if period.is_grid() => false,
+        Wish::Nothing => !has_scheduled && if may_edit { has_only_material } else { drafts.is_empty() },
+        Wish::Posts => !has_scheduled && drafts.is_empty(),
         Wish::Plan if awaits_review => false,
-        Wish::Plan | Wish::Unwritten(_) | Wish::Piece(_) => may_edit || drafts.is_empty(),
+        Wish::Plan | Wish::Unwritten | Wish::Piece(_) => may_edit || drafts.is_empty(),
     };
     let is_shown = is_wanted && planned.data.is_some() && has_account != Some(false) && close_panel.is_none();
     // there were no posts to show, and the draft of the next news mustn't take the page away
@@ -262,9 +304,10 @@ pub fn use_writing(
             }
         }
     });
-    let mut request = brief_request(persona, from);
-    request.missing_only = matches!(*instead, Some(ChatInstead::ForMissing { .. }));
+    let mut request = brief_request(persona, period);
+    request.missing_only = *instead == Some(ChatInstead::ForMissing);
     request.piece = piece.and_then(|done| done.piece);
+    request.weeks = request.weeks.filter(|_| piece.is_none());
     request.short = *is_short;
     let told = use_query(ListNotes { persona: Some(persona) });
     let brief = use_query_if((is_shown && may_chat).then(|| request.clone()));
@@ -273,19 +316,26 @@ pub fn use_writing(
         let wish = wish.setter();
         let shortfall = shortfall.setter();
         let instead = instead.clone();
-        Callback::from(move |week: Week| {
+        Callback::from(move |wanted: Wish| {
             if let Some(close) = &close_panel {
                 close.emit(());
             }
             shortfall.set(None);
             instead.set(instead.filter(|instead| *instead == ChatInstead::ForWeek));
-            wish.set(Wish::Unwritten(week));
+            wish.set(wanted);
+        })
+    };
+    let turn = {
+        let open = open.clone();
+        shown.turn.reform(move |to: (Date, Weeks)| {
+            open.emit(Wish::Posts);
+            to
         })
     };
     let main_button = if has_chat { COPY } else { WRITE };
     let reopen = open.reform(move |()| {
         platform::focus_when_drawn(main_button);
-        Week::This
+        Wish::Unwritten
     });
     let go_on = Callback::from(|()| platform::click(&format!("#{COPY}, #{WRITE}")));
     let mut commands = Vec::new();
@@ -307,35 +357,46 @@ pub fn use_writing(
         _ => t.choosing(),
     };
     let unwritten = drafts.iter().filter(|draft| is_untouched(draft) && !draft.topic.is_own()).count();
+    let has_posts = has_scheduled || !drafts.is_empty();
     let stopped = planning.error().or(run.and_then(|run| run.stopped.as_ref()));
+    // the grid counts its missing posts itself
+    let stopped = stopped.filter(|error| !period.is_grid() || error.model != Some(ModelFault::Cancelled));
     let stopped = stopped.filter(|_| may_plan && !is_running && !(is_shown && has_chat)).map(|error| {
         let run = run.filter(|_| planning.error().is_none()).cloned();
-        let from = run.as_ref().map_or(from, |run| run.from);
-        let instead = instead.setter();
-        let wish = wish.setter();
-        let oncopy = Callback::from(move |()| {
-            instead.set(Some(ChatInstead::ForMissing { from }));
-            wish.set(Wish::Unwritten(Week::This));
-            platform::focus_when_drawn(COPY);
+        let period = run.as_ref().map_or(period, |run| period_of(run, clock.today()));
+        let turn = shown.turn.clone();
+        let turn_back = move || turn.emit((period.first, period.weeks));
+        let oncopy = open_chat.reform({
+            let turn_back = turn_back.clone();
+            move |()| {
+                turn_back();
+                Some(ChatInstead::ForMissing)
+            }
         });
-        let onretry = fill.reform(move |()| (from, DraftedBy::Writer));
-        html! { <Stopped {persona} error={error.clone()} {run} has_posts={!is_shown} {onretry} oncopy={may_chat.then_some(oncopy)} /> }
+        let onretry = fill.reform(move |()| {
+            turn_back();
+            (period, DraftedBy::Writer)
+        });
+        html! { <Stopped {persona} error={error.clone()} {run} has_posts={!is_shown && (has_posts || !period.is_grid())} {onretry} oncopy={may_chat.then_some(oncopy)} /> }
     });
     // an undo takes the drafts away, and then the remarks no longer hold
-    let is_written = |post: &PostId| drafts.iter().any(|draft| draft.post == *post && draft.model.is_some());
+    let is_written = |post: &PostId| all.iter().any(|draft| draft.post == *post && draft.model.is_some());
     let imported = answer.imported.as_ref().filter(|done| done.added.is_empty() || done.added.iter().any(is_written));
     let reports = html! {
         <>
             { stopped.unwrap_or_default() }
-            if let Some(done) = imported { { remarks(done, &drafts, &toaster) }{ left_over(done, texts) } }
+            if let Some(done) = imported { { remarks(done, &all, &toaster) }{ left_over(done, texts) } }
         </>
     };
     let is_idle = may_edit && !is_running;
     let was_refused = run.is_some_and(|run| run.step.is_none() && run.stopped.is_none() && run.done > 0);
     let has_finished = run.is_some_and(|run| run.step == Some(PlanStep::LastLook) && run.done > 0);
+    let next = imported.filter(|_| may_chat && period.is_grid()).and_then(|done| done.next.zip(done.follow_up.clone()));
+    let may_go_on = may_plan && !is_running && period.is_grid() && next.is_none();
     let above = html! {
         <>
             { reports.clone() }
+            if may_go_on && has_posts && missing > 0 { { ask_missing(missing, &write(Some(ChatInstead::ForMissing)), texts) } }
             if is_idle && unwritten > 0 && connected.is_some() {
                 <Notice actions={html! { <Button id="plan-write" icon={Icon::Sparkle} onclick={revise.reform(|_: MouseEvent| DraftedBy::Writer)}>{ t.write_them() }</Button> }}>
                     { if was_refused { t.refused(unwritten) } else { t.unwritten(unwritten) } }
@@ -355,25 +416,26 @@ pub fn use_writing(
 
     let below = html! {
         if may_plan {
-            <NotesPanel {persona} {told} answer={answer.clone()} {is_running} />
+            if let Some((next, message)) = next.clone() {
+                <NextSteps {next} {message} answer={answer.clone()} onnew={open_chat.reform(|()| Some(ChatInstead::ForMissing))} />
+            }
+            <NotesPanel {persona} {told} answer={answer.clone()} {is_running} has_next_steps={next.is_some()} />
         }
     };
+    let bar = html! {
+        if may_go_on && !has_posts && !is_shown {
+            { write_bar(period.weeks.count(), write_hint(&writer.who, is_local_only, texts), &write(None), &fill_by_rules, texts) }
+        }
+    };
+    let week = run
+        .filter(|run| run.running)
+        .and_then(|run| Some(moved(period_of(run, clock.today()).first, WEEK_DAYS * (i32::from(run.week?) - 1))));
 
     let show = sheet.setter().to_callback();
     let ask = show.reform(|()| Some(Sheet::Questions));
     let slots = brief.data.as_ref().filter(|_| brief.error.is_none()).map(|brief| brief.slots.as_slice());
-    let days = days_of(slots.unwrap_or_default(), from.unwrap_or(today), &drafts);
-    let is_in_week = |draft: &PlannedDraftView| from.is_none_or(|first| draft.when.local.date() >= first);
-    let has_written = ahead().any(|draft| is_in_week(draft));
-    let existing = drafts.iter().filter(|draft| has_written && is_in_week(draft)).count();
-    let period = days.first().zip(days.last()).map(|(first, last)| match first.date == last.date {
-        true => texts.time.date(first.date),
-        false => texts.time.days(first.date, last.date),
-    });
-    let sub = period.filter(|_| is_shown).map(|period| match drafts.is_empty() || week == Week::Following {
-        true => texts.unwritten_week.not_written(&period),
-        false => period,
-    });
+    let days = days_of(slots.unwrap_or_default(), period.first, &drafts);
+    let existing = if ahead().next().is_some() { drafts.len() } else { 0 };
     let page = is_shown.then(|| {
         if !writer.is_loaded || has_account.is_none() {
             return html! { <Skeleton rows=6 /> };
@@ -385,37 +447,31 @@ pub fn use_writing(
             <>
                 if is_running { { progress(run, waiting, stop.as_ref(), texts) } }
                 <Unwritten {persona} {days} {existing} {request} {brief} {piece} answer={answer.clone()} who={writer.who.clone()} {has_chat} {is_local_only} {may_plan} {is_running}
-                    shortfall={*shortfall} {reports} onwrite={write_week} onfill={fill.reform(move |()| (from, DraftedBy::Rules))} onask={ask.clone()}
+                    shortfall={*shortfall} {reports} onwrite={write(None)} onfill={fill_by_rules} onask={ask.clone()}
                     onchat={instead.setter().to_callback().reform(|on: bool| on.then_some(ChatInstead::ForWeek))}
                     onshort={is_short.setter().to_callback()} />
             </>
         }
     });
-    let (other_week, other_name) = match week {
-        Week::This => (Week::Following, t.chat_following_week()),
-        Week::Following => (Week::This, t.chat_this_week()),
-    };
     let back = wish.setter().to_callback().reform(|_: MouseEvent| Wish::Posts);
     let header = html! {
         if is_shown && may_plan {
-            if !drafts.is_empty() || just_scheduled {
+            if has_posts || period.is_grid() {
                 <Button id="plan-back" look={Look::Quiet} onclick={back}>{ texts.unwritten_week.back() }</Button>
             }
-            if piece.is_none() {
-                <Button id="plan-other-week" look={Look::Quiet} onclick={open.reform(move |_: MouseEvent| other_week)}>{ other_name }</Button>
-            }
-        } else if may_plan && !is_running && has_only_material && !drafts.is_empty() {
+        } else if may_plan && !is_running && !period.is_grid() && has_only_material && !drafts.is_empty() {
             <Button id="plan-write-rest" icon={Icon::Sparkle} onclick={reopen.reform(|_: MouseEvent| ())}>{ texts.assistant.plan_week() }</Button>
         }
     };
 
-    let plan_following = open.reform(|()| Week::Following);
     let mut menu = Vec::new();
     if may_plan && !is_shown {
         menu.push(MenuItem::emitting(texts.unwritten_week.reopen(), reopen).icon(Icon::Sparkle));
         let by = if connected.is_some() { DraftedBy::Writer } else { DraftedBy::Rules };
-        menu.push(MenuItem::emitting(t.fill_slots(), fill.reform(move |()| (None, by))).icon(Icon::Queue));
-        menu.push(MenuItem::emitting(t.plan_following(), plan_following.clone()).icon(Icon::Calendar));
+        menu.push(MenuItem::emitting(t.fill_slots(), fill.reform(move |()| (period, by))).icon(Icon::Queue));
+        let label = if period.is_grid() { texts.month_plan.plan_following() } else { t.plan_following() };
+        let following = turn.reform(move |()| (period.following(), period.weeks));
+        menu.push(MenuItem::emitting(label, following).icon(Icon::Calendar));
     }
     if may_plan {
         menu.push(MenuItem::emitting(texts.questions.title(), ask).icon(Icon::Question));
@@ -432,21 +488,23 @@ pub fn use_writing(
         None => Html::default(),
     };
     let dialogs = html! { <>{ open_sheet }{ writer.dialog.clone() }</> };
-    let onpiece = wish.setter().to_callback().reform(move |done: PieceDrafted| match done.written || is_local_only {
-        true => Wish::Posts,
-        false => Wish::Piece(done),
+    let onpiece = wish.setter().to_callback().reform(move |done: PieceDrafted| {
+        follow.emit(done.added.clone());
+        if done.written || is_local_only { Wish::Posts } else { Wish::Piece(done) }
     });
     Writing {
         page,
-        sub,
+        is_blank: is_shown && !has_posts,
         header,
         above,
         below,
+        bar,
+        week,
         is_running,
         waiting,
         stop,
         menu,
-        plan_following,
+        turn,
         onpiece,
         dialogs,
         added,

@@ -85,6 +85,7 @@ locale::texts! {
     metrics_import,
     missed,
     model_setup,
+    month_plan,
     keyed network_guides,
     networks,
     organisation_apps,

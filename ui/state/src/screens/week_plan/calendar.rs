@@ -41,7 +41,7 @@ fn passes(draft: &PlannedDraftView, filter: &Filter) -> bool {
         && filter.text.to_lowercase().split_whitespace().all(|word| text.contains(word))
 }
 
-fn line(draft: &PlannedDraftView) -> PostLine {
+pub fn line(draft: &PlannedDraftView) -> PostLine {
     let version =
         draft.image.as_ref().and_then(|image| u32::from_str_radix(image.media.to_string().get(..7)?, 16).ok());
     PostLine {

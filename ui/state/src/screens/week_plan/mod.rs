@@ -1,7 +1,9 @@
+pub mod bands;
 pub mod calendar;
 pub mod caption;
 pub mod changes;
 pub mod items;
+pub mod period;
 pub mod settings;
 
 use contract::week_plan::TopicKind;
