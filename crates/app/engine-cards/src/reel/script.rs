@@ -74,7 +74,7 @@ fn phrases(slide: &Slide) -> Vec<String> {
         Ok(template) => template.fields.iter().map(|field| field.id).collect(),
         Err(_) => slide.fields.keys().map(String::as_str).collect(),
     };
-    ids.retain(|id| *id != Slide::OLD_PRICE);
+    ids.retain(|id| *id != Slide::OLD_PRICE && !Slide::PHOTO_LABELS.contains(id));
     ids.sort_by_key(|id| *id == "label");
     let mut phrases = Vec::new();
     for id in ids {

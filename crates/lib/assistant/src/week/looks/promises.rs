@@ -46,7 +46,7 @@ fn has_long_quotation(post: &Post) -> bool {
 /// The lapses of these posts, each with its post's index. A post comes with its day, and those without a photo are spared in the
 /// given order. None is asked for a photo unless there is a good one for each of the posts, and an unused one for it.
 pub fn lapses(week: &Week, remarks: &Remarks, posts: &[(Date, &Post)]) -> Vec<(usize, Lapse)> {
-    let numbers = week.photos.iter().map(|photo| photo.number);
+    let numbers = week.photos.iter().filter(|photo| photo.free_from.is_none()).map(|photo| photo.number);
     let good = BTreeSet::from_iter(numbers.filter(|number| !remarks.poor.contains(number)));
     let used = BTreeSet::from_iter(posts.iter().flat_map(|(_, post)| photos(post)));
     let mut spare = if good.len() >= posts.len() { good.difference(&used).count() } else { 0 };
