@@ -120,6 +120,7 @@ mod website;
 mod week;
 mod week_changes;
 mod week_chat;
+mod week_ideas;
 mod week_notes;
 mod week_plan;
 mod week_prompt;

@@ -39,6 +39,7 @@ mod website;
 mod website_pages;
 mod week_brief;
 pub mod week_documents;
+mod week_ideas;
 mod week_pictures;
 pub mod week_plan;
 #[cfg(unix)]

@@ -299,7 +299,7 @@ impl Gym {
                 "import_week_plan",
                 json!({ "persona": gym, "text": json!({ "business": "zenithproduct ", "posts": [
                     { "text": "Try our rye. Our rye has caraway.", "support": ["Rye zenithproduct"] },
-                ] }).to_string() }),
+                ], "ideas": [{ "idea": "rye zenithsuggestion", "kind": "know_how", "shot": "zenithideashot" }] }).to_string() }),
             ),
             ("add_note", json!({ "persona": gym, "text": "No zenithinstruction, please. zenithownernote" })),
             (

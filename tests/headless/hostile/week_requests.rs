@@ -46,6 +46,9 @@ pub(super) fn all() -> Vec<(&'static str, Value)> {
         ("add_note", json!({ "persona": NOBODY, "text": "T" })),
         ("list_notes", json!({ "persona": NOBODY })),
         ("list_item_questions", json!({})),
+        ("list_open_ideas", json!({ "persona": NOBODY })),
+        ("tick_idea", json!({ "idea": NOBODY, "ticked": true })),
+        ("save_customer_question", json!({ "conversation": NOBODY, "text": "T" })),
         (
             "correct_item",
             json!({ "item": NOBODY, "kind": "closure", "text": "T", "days": { "until": "2030-01-07" },

@@ -115,6 +115,7 @@ fn no_reading_command_shows_another_personas_part_of_the_sample() {
             "list_plan_feedback",
             "get_plan_settings",
             "list_questions",
+            "list_open_ideas",
             "list_news",
             "list_notes",
             "list_post_changes",

@@ -135,8 +135,8 @@ pub(super) async fn refuse(
     let by_program = pending.mutation().is_ok_and(|mutation| mutation.is_by_program());
     #[cfg(feature = "planted")]
     let by_program = by_program || domain::planted::is(domain::planted::Planted::RefusedIsDropped);
-    // a teammate has added the same files, such as the cards of the same planned week, or the same calendar, photos or items
-    let shared = ["import_media", "add_event_calendar", "add_photo_group", "add_fact", "add_instruction"];
+    // a teammate has added the same files, such as the cards of the same planned week, or the same calendar, photos, items or ideas
+    let shared = ["import_media", "add_event_calendar", "add_photo_group", "add_fact", "add_instruction", "add_idea"];
     // or the Story of the same post, whose id is derived
     let is_story = matches!(pending.mutation(), Ok(Mutation::CreatePost { draft, .. }) if draft.is_story());
     let is_shared = is_story || shared.contains(&pending.name.as_str());

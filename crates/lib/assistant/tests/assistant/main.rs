@@ -16,6 +16,7 @@ mod week_brief;
 mod week_changes;
 mod week_checks;
 mod week_findings;
+mod week_ideas;
 mod week_pictures;
 mod week_plan;
 mod week_preferences;

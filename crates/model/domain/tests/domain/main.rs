@@ -4,6 +4,7 @@
 mod approvals;
 mod bounds;
 mod clips;
+mod customer_questions;
 mod machine;
 mod merge;
 mod office;
