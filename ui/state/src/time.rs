@@ -89,6 +89,10 @@ impl TimeTexts {
         pick(&self.weekdays(), weekday_index(day))
     }
 
+    pub fn month_short(&self, day: Date) -> &'static str {
+        pick(&self.months_short(), month_index(day))
+    }
+
     pub fn weekday_short(&self, day: Date) -> &'static str {
         pick(&self.weekdays_short(), weekday_index(day))
     }

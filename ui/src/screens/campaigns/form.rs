@@ -18,6 +18,7 @@ use crate::components::{
 use crate::frame::context::{Undoable, use_frame};
 use crate::frame::persona::use_persona;
 use crate::i18n::{Texts, problem};
+use crate::screens::week_plan::PromotionHint;
 use crate::state::month::moved;
 
 impl Undoable for CampaignSaved {
@@ -137,6 +138,7 @@ pub fn CampaignForm(props: &Props) -> Html {
     html! {
         <FormDialog {title} save_id="save-campaign" changed={*form != start} {onsave} onclose={props.onclose.clone()}>
             if let Some(results) = results { { progress(&results, texts) } }
+            if campaign.is_none() { <PromotionHint persona={text.persona} onleave={props.onclose.clone()} /> }
             <div class="campaign-fields">
                 <Field id="campaign-name" label={t.name()} error={error("name")}>
                     <TextInput id="campaign-name" value={text.name.clone()} oninput={write(&form, Editing::set_name)} autofocus=true wrong={error("name").is_some()} />

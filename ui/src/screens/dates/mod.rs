@@ -21,6 +21,7 @@ use crate::frame::context::use_frame;
 use crate::frame::persona::use_persona;
 use crate::frame::team::use_team;
 use crate::i18n::use_texts;
+use crate::screens::week_plan::PromotionHint;
 
 #[derive(Properties, PartialEq)]
 pub struct DatesDialogProps {
@@ -65,6 +66,7 @@ pub fn DatesDialog(props: &DatesDialogProps) -> Html {
                         true => html! { <Calendars key={persona.to_string()} {persona} calendars={dates.calendars.clone()} {may} /> },
                         false => html! { <Holidays {persona} country={dates.country.clone()} holidays={dates.holidays.clone()} {may} /> },
                     }) }
+                    if may && !*shows_events { <PromotionHint persona={Some(persona)} onleave={props.onclose.clone()} /> }
                 </div>
             } else if personas.is_some() {
                 <p>{ t.no_persona() }</p>

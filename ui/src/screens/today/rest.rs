@@ -36,7 +36,9 @@ impl Rest {
     pub fn draw(self) -> Html {
         match self {
             Self::Tasks(inputs, above) => html! { <Tasks {inputs} {above} /> },
-            Self::Week { today, has_outdated } => html! { <><NextUp {today} {has_outdated} /><LastWeek /></> },
+            Self::Week { today, has_outdated } => {
+                html! { <><NextUp {today} {has_outdated} /><screens::week_plan::GiftDayOnToday /><LastWeek /></> }
+            }
             Self::ClientStop(post) => html! { <screens::client_review::ClientStop {post} /> },
             Self::ClientWait(post) => html! { <screens::client_review::ClientWait {post} /> },
         }

@@ -7,6 +7,7 @@ use contract::news::{
     CorrectItem, DeleteNote, ItemKind, ItemView, ListItemQuestions, NotesAndItems, OpenNote, PostAsTyped,
 };
 use contract::personas::ListPersonas;
+use contract::promotions::{ListPromotions, PartView, Subject};
 use contract::upcoming_check::CheckUpcomingPosts;
 use domain::days::Days;
 use domain::id::{DocumentId, PersonaId};
@@ -47,11 +48,15 @@ pub fn Chips(props: &Props) -> Html {
     let NotesAndItems { notes, items } = &*props.told;
     let check = use_query_if((!items.is_empty()).then_some(CheckUpcomingPosts { limit: Some(OUTDATED_MAX) }));
     let check = check.data.unwrap_or_default();
+    let promotions = ListPromotions { persona: Some(persona), ..ListPromotions::default() };
+    let promotions = use_query_if((!items.is_empty()).then_some(promotions)).data.unwrap_or_default();
     let ondone = Callback::from(move |()| platform::focus_id(beside));
     let item_chip = |item: &ItemView| {
         let is_its = |post: &&OutdatedPost| post.contradictions.iter().any(|found| found.passage.fact == item.id);
         let contradicted: Vec<OutdatedPost> = check.outdated.iter().filter(is_its).cloned().collect();
-        html! { <ItemChip key={item.id.to_string()} item={item.clone()} {contradicted} {may_change} ondone={ondone.clone()} /> }
+        let promotion = promotions.iter().find(|promotion| promotion.subject == Subject::Item(item.id));
+        let parts = promotion.map(|promotion| promotion.parts.clone()).unwrap_or_default();
+        html! { <ItemChip key={item.id.to_string()} item={item.clone()} {parts} {contradicted} {may_change} ondone={ondone.clone()} /> }
     };
     let note_chip = |note: &OpenNote| {
         html! { <NoteChip key={format!("note-{}", note.id)} {persona} note={note.clone()} {may_change} {is_reading} ondone={ondone.clone()} /> }
@@ -167,6 +172,8 @@ struct ItemProps {
     #[prop_or_default]
     contradicted: Vec<OutdatedPost>,
     #[prop_or_default]
+    parts: Vec<PartView>,
+    #[prop_or_default]
     ondone: Callback<()>,
 }
 
@@ -223,6 +230,7 @@ fn ItemChip(props: &ItemProps) -> Html {
                     <span class="note-kind">{ t.item_posts(item) }</span>
                     if props.may_change && item.posts == 0 && item.kind != ItemKind::Instruction { { buttons.post_as_typed() } }
                 </div>
+                if let Some(coming) = t.coming_parts(&props.parts, today) { <p class="sm note-kind">{ coming }</p> }
             </>
         },
     };

@@ -12,6 +12,7 @@ mod days;
 mod delivery;
 mod discard;
 mod entry;
+mod gift_days;
 mod ideas;
 mod item_form;
 mod items;
@@ -52,6 +53,7 @@ use yew::prelude::*;
 use self::calendar::use_planned_drafts;
 pub use self::calendar::{is_planned, move_planned, use_chosen_time, use_with_planned};
 pub use self::entry::{PlanWeekButton, PlanWeekCommand, use_plan_week, use_planned_week};
+pub use self::gift_days::{GiftDayOnToday, PromotionHint};
 pub use self::items::use_item_questions;
 pub use self::material::NewsRow;
 use self::review::Review;
@@ -93,7 +95,8 @@ pub fn WeekPlanScreen() -> Html {
         let last = planned.drafts.iter().find(|draft| Some(draft.persona) == SHOWN.get());
         last.or(planned.drafts.first()).map(|draft| draft.persona).or(SHOWN.get())
     });
-    let known = wanted.or(chosen).or(with_drafts).filter(exists);
+    let told = SHOWN.get().filter(|_| news::has_brought_words());
+    let known = wanted.or(chosen).or(told).or(with_drafts).filter(exists);
     if chosen.is_none() && wanted.is_none() && known.is_some() {
         // the page stays with this persona when its last draft is scheduled
         picked.replace(known);

@@ -8,6 +8,7 @@ use domain::id::PersonaId;
 use ui_state::screens::week_plan::TELL;
 use yew::platform::spawn_local;
 use yew::prelude::*;
+use yew_router::prelude::use_route;
 
 use super::acts::bind;
 use super::items::Chips;
@@ -16,6 +17,7 @@ use crate::backend::use_query;
 use crate::components::{Button, TextArea};
 use crate::frame::context::{use_commands, use_frame};
 use crate::platform;
+use crate::route::{Route, use_go};
 use crate::screens::questions::refusal;
 
 /// On the unwritten week.
@@ -24,6 +26,27 @@ pub const FIELD: &str = "plan-news-text";
 thread_local! {
     /// Adds words to the field that was drawn last.
     static SAY: RefCell<Callback<String>> = RefCell::new(Callback::noop());
+    /// Words from another screen, for the next field that is drawn.
+    static BROUGHT: RefCell<Option<String>> = const { RefCell::new(None) };
+}
+
+pub(super) fn has_brought_words() -> bool {
+    BROUGHT.with_borrow(Option::is_some)
+}
+
+/// Opens a persona's plan, and starts a message there.
+#[hook]
+pub fn use_tell() -> Callback<(Option<PersonaId>, String)> {
+    let go = use_go();
+    let is_open = matches!(use_route::<Route>(), Some(Route::WeekPlan));
+    Callback::from(move |(persona, words)| {
+        if is_open {
+            return start_message(words);
+        }
+        super::prefer_persona(persona);
+        BROUGHT.set(Some(words));
+        go.emit(Route::WeekPlan);
+    })
 }
 
 /// Puts `words` on a new line of the field, for the owner to finish.
@@ -69,6 +92,7 @@ pub fn use_note_box(id: &'static str, typed: &TypedNews, beside: &'static str, o
             if before.is_empty() { words } else { format!("{before}\n{words}") }
         })
     });
+    use_effect_with((), |()| BROUGHT.take().into_iter().for_each(start_message));
     let save = {
         let refused = refused.setter();
         let typed = typed.clone();

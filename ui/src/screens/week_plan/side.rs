@@ -47,7 +47,7 @@ pub fn Side(props: &Props) -> Html {
             if props.is_open {
                 <IconButton id="plan-side-close" icon={Icon::Cross} label={texts.frame.close()} onclick={close.reform(|_: MouseEvent| ())} />
             }
-            // gift days
+            <super::gift_days::NextGiftDay persona={props.persona} onsay={props.onsay.clone()} beside={SIDE} />
             <super::ideas::IdeasPanel persona={props.persona} may_edit={props.may_edit} />
             if props.may_edit { <shots::ShotsPanel persona={props.persona} /> }
         </aside>

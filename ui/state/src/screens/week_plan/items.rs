@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use contract::news::{CorrectItem, ItemKind, ItemView, Question, ReadBy};
+use contract::promotions::{Part, PartView};
 use domain::days::Days;
 use domain::document::news::Item;
 use domain::queue::Day;
@@ -72,6 +73,21 @@ impl OwnerNotesTexts {
             0 => self.no_post().to_owned(),
             count => bar.posts(count),
         }
+    }
+
+    /// `None` if each part has its post.
+    pub fn coming_parts(self, parts: &[PartView], today: Date) -> Option<String> {
+        let named = |coming: &PartView| {
+            let part = match coming.part {
+                Part::Announce => self.part_announce(),
+                Part::Start => self.part_start(),
+                Part::Remind => self.part_remind(),
+                Part::LastCall => self.part_last_call(),
+            };
+            format!("{part} ({})", self.root().time.short_day(coming.day, today))
+        };
+        let coming = Vec::from_iter(parts.iter().filter(|part| part.post.is_none()).map(named));
+        (!coming.is_empty()).then(|| self.parts_to_come(&coming.join(" · ")))
     }
 
     pub fn item_question(self, question: &Question, read_by: ReadBy) -> String {
