@@ -22,6 +22,7 @@ mod pieces;
 mod plan_settings;
 mod plan_warnings;
 mod post_changes;
+mod promotions;
 mod providers;
 mod question_replies;
 mod questions;

@@ -38,7 +38,9 @@ const UNSCOPED: &str = "
 const NOT_RUN: [&str; 5] =
     ["get_photo_folder", "get_media", "find_posts_by_meaning", "preview_import", "preview_subtitles"];
 /// The sample has nothing that a persona would filter out of them.
-const SAME_IN_SAMPLE: [&str; 16] = [
+const SAME_IN_SAMPLE: [&str; 17] = [
+    // for much of the year
+    "list_gift_days",
     "get_automatic_publishing",
     "list_outdated_computers",
     "get_week_reels",
@@ -118,6 +120,7 @@ fn no_reading_command_shows_another_personas_part_of_the_sample() {
             "list_open_ideas",
             "list_news",
             "list_notes",
+            "list_promotions",
             "list_post_changes",
             "list_shots",
             "get_change_request",

@@ -41,10 +41,20 @@ const UNREAD: [(Both, UnreadReason); 2] = [
 const NEWS_TITLE: Both = ["News", "Neuigkeit"];
 const NEWS: Both =
     ["Noor has joined us behind the counter. Come and say hello!", "Noor verstärkt uns an der Theke. Sagt gern Hallo!"];
+const OFFER_TITLE: Both = ["Offer", "Angebot"];
+const OFFER: Both = [
+    "Huila fortnight: we grind it for your brewer while you wait.",
+    "Huila-Wochen: Wir mahlen ihn frisch für deine Kanne.",
+];
 const REVIEW_TITLE: Both = ["Review", "Bewertung"];
 const REVIEW: Both = ["Jo wrote: “The best flat white in town!”", "Jo schreibt: „Der beste Flat White der Stadt!“"];
 const INSTRUCTION: Both = ["Keep the posts short, please.", "Bitte die Beiträge kurz halten."];
 const FREQUENCY: Both = ["7 posts a week from now on.", "Ab jetzt 7 Beiträge pro Woche."];
+
+/// The planned week announces it, and its other parts are still to come.
+pub(super) fn offer() -> DocumentId {
+    DocumentId::new(fixed(b'U', 220))
+}
 
 impl Builder {
     pub(super) fn add_facts(&mut self) -> Result<(), Reject> {
@@ -73,7 +83,7 @@ impl Builder {
         self.add_news()
     }
 
-    /// One note, and the four items that a writer has read in it.
+    /// One note, and the five items that a writer has read in it.
     fn add_news(&mut self) -> Result<(), Reject> {
         let persona = Some(Persona::Shop.id());
         let id = |number| DocumentId::new(fixed(b'U', number));
@@ -86,7 +96,7 @@ impl Builder {
             item: Some(Item { note: Some(note), ..Item::new(kind, written, days, ReadBy::Writer) }),
             ..Fact::default()
         };
-        let typed = [NEWS, REVIEW, INSTRUCTION, FREQUENCY].map(|words| self.text(words)).join("\n");
+        let typed = [NEWS, OFFER, REVIEW, INSTRUCTION, FREQUENCY].map(|words| self.text(words)).join("\n");
         let instruction =
             Instruction { persona, text: self.text(INSTRUCTION), written, note: Some(note), ..Instruction::default() };
         let sets = Settings { posts_per_week: Some(7), languages: Vec::new() };
@@ -97,6 +107,10 @@ impl Builder {
             Write::add(DocumentId::of("frequency", note.uuid()), &frequency),
             Write::add(id(218), &fact(REVIEW_TITLE, REVIEW, Kind::Review, Days::ALL)),
             Write::add(id(219), &fact(NEWS_TITLE, NEWS, Kind::News, Days { from: None, until: Some(self.day(5)) })),
+            Write::add(
+                offer(),
+                &fact(OFFER_TITLE, OFFER, Kind::Offer, Days { from: Some(self.day(9)), until: Some(self.day(22)) }),
+            ),
         ];
         for write in writes {
             self.history.step(plus(self.now, -DAY_S), Mutation::WriteDocument(write))?;

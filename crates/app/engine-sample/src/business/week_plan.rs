@@ -11,6 +11,7 @@ use domain::document::post_wish::{Asker, PostWish, Wish};
 use domain::id::{DocumentId, PostId};
 use domain::job::plus;
 use domain::mutation::When;
+use domain::promotion::{Part, Subject};
 use domain::schedule::Fold;
 use domain::{Mutation, Reject};
 use jiff::civil::Weekday;
@@ -25,6 +26,8 @@ use crate::HOUR_S;
 
 /// Days from today. Until then the shop's slots are partly taken.
 const FIRST_DAY: i64 = 5;
+/// The title of the post that announces the sample's offer.
+const ANNOUNCEMENT: Both = ["Huila", "Huila"];
 
 #[derive(Debug)]
 struct Planned {
@@ -47,7 +50,7 @@ const WEEK: [Planned; 7] = [
         reason: ["It’s rising, and it fits “Home brewers”.", "Das Thema steigt und passt zu „Kaffeefans zu Hause“."],
         support: ["Pour-over is back: why cafés are brewing by hand again", "Filterkaffee ist zurück: warum Cafés wieder von Hand aufgießen"],
         text: ["Everyone is talking about pour-over. Order one at the bar and watch how we make it. Questions are welcome.", "Alle reden über Filterkaffee. Bestell einen an der Theke und schau uns beim Aufgießen zu. Fragen sind erwünscht."] },
-    Planned { kind: Fact, photos: &[], edited: false, title: ["Huila", "Huila"], origin: ["prices.csv", "Preise.csv"],
+    Planned { kind: Fact, photos: &[], edited: false, title: ANNOUNCEMENT, origin: ["prices.csv", "Preise.csv"],
         reason: ["No post has named its price yet.", "Noch kein Beitrag hat den Preis genannt."],
         support: ["Huila | 250 g | £10.50", "Huila | 250 g | 11,90 €"],
         text: ["Take our Huila home: £10.50 for 250 g. We’ll grind it for your brewer if you ask.", "Unser Huila für zu Hause: 11,90 € für 250 g. Auf Wunsch mahlen wir ihn passend für deine Kanne."] },
@@ -120,7 +123,7 @@ impl Builder {
         let is_passage = WEEK.last().is_some_and(|last| last.title == planned.title);
         let is_general = planned.kind == TopPost;
         let shot = planned.photos.is_empty().then(|| self.shot(SHOT));
-        let proposal = Proposal {
+        let mut proposal = Proposal {
             topic: Topic {
                 kind: planned.kind,
                 source,
@@ -138,6 +141,9 @@ impl Builder {
             problems: Vec::new(),
             warnings: Vec::new(),
         };
+        if planned.title == ANNOUNCEMENT {
+            proposal.topic.make_part(Subject::Item(super::facts::offer()), Part::Announce);
+        }
         let (id, made) = (PostId::for_slot(persona, at, 0), plus(self.now, -30 * HOUR_S));
         let body = PlannedDraft {
             persona: Some(persona),

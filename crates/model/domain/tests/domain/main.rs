@@ -9,5 +9,6 @@ mod machine;
 mod merge;
 mod office;
 mod owners;
+mod promotion;
 mod team;
 mod text;

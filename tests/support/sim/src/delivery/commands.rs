@@ -49,7 +49,7 @@ pub const UNRELATED: &str = "
     open_phone_upload close_phone_page save_week save_post_files
     set_phone_posts send_to_phone set_up_ntfy start_telegram_chat finish_telegram_chat
     save_app_keys save_organisation_app set_up_backups turn_off_backups choose_backup_folder back_up_workspace
-    set_country tick_holiday import_calendar refresh_calendar delete_calendar tick_event
+    set_country dismiss_gift_day tick_holiday import_calendar refresh_calendar delete_calendar tick_event
     answer_question skip_question copy_questions import_answers save_news delete_news
     ask_for_change carry_out_changes drop_post_change
     add_note correct_item delete_note post_as_typed
