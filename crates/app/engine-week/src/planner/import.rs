@@ -124,11 +124,13 @@ pub(super) async fn import_answer(
     Ok(result)
 }
 
-/// A whole answer settles its week, even if it leaves a slot out. So the plan always moves on, unless the answer was cut off or
-/// its request may have had no room for all of the week's slots.
+/// A whole answer with a post for its week settles that week, even if it leaves a slot out. So the plan always moves on, unless
+/// the answer was cut off or its request may have had no room for all of the week's slots.
 fn week_to_go_on(answer: &Answer) -> Option<Span> {
     let span = answer.span()?;
-    let may_lack_posts = answer.plan.is_incomplete || answer.plan.posts.len() >= SHORT_SLOTS_MAX;
+    let posts = &answer.plan.posts;
+    let has_begun = posts.iter().any(|post| post.day.is_none_or(|day| span.at(day).week >= span.week));
+    let may_lack_posts = !has_begun || answer.plan.is_incomplete || posts.len() >= SHORT_SLOTS_MAX;
     if may_lack_posts { Some(span) } else { span.following() }
 }
 

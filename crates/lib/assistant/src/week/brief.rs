@@ -172,6 +172,11 @@ impl Week {
         self.slots.iter().filter_map(|slot| Some(&self.sources.get(slot.source?)?.topic))
     }
 
+    pub(super) fn own_rule(&self) -> Option<&'static str> {
+        let has_own_words = self.set_topics().any(|topic| topic.is_own() && topic.item.is_none());
+        (has_own_words && !self.is_piece).then_some(wording::OWN_RULE)
+    }
+
     pub(super) fn rules(&self) -> String {
         let has_state = |source: &Source| PageState::of(&source.topic.source.text) != PageState::default();
         let two_languages = self.two_languages_rule();
@@ -180,8 +185,7 @@ impl Week {
             two_languages.as_deref(),
             self.sources.iter().any(has_state).then_some(wording::STATE_RULE),
             (!self.posted.is_empty()).then_some(wording::REPEAT_RULE),
-            (!self.is_piece && self.set_topics().any(|topic| topic.is_own() && topic.item.is_none()))
-                .then_some(wording::OWN_RULE),
+            self.own_rule(),
             self.parts_rule(),
             self.is_piece.then_some(wording::PIECE_RULE),
         ];

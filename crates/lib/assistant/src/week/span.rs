@@ -134,7 +134,10 @@ impl Week {
             fenced(&format!("S{}", at + 1), &visible(&text).chars().take(SOURCE_MAX).collect::<String>())
         };
         let sources = Vec::from_iter(self.sources.iter().enumerate().filter(is_new).map(shown)).join("\n\n");
+        // the first week may have had no such slots
+        let rules = Vec::from_iter(self.own_rule().into_iter().chain(self.parts_rule())).join("\n");
         let sections = [
+            section("Rules", &rules),
             section("More material, under new numbers", &sources),
             section("The photos that are free now, as far as you know them", &self.free_photos()),
             section("Write these again too", &corrections(failed)),
