@@ -10,6 +10,7 @@ mod last_look;
 mod meaning;
 mod model_setup;
 mod models;
+mod month;
 mod news;
 mod news_corrections;
 mod news_notes;

@@ -137,9 +137,9 @@ fn cards_show_only_chosen_photos_and_a_repeat_changes_nothing() {
 
     let again = paste(&scene, &answer);
     assert_eq!(json!([again["added"], again["unchanged"], drafts(&scene.laptop)]), json!([[], 3, week]));
-    let unused = offered(&self::brief(&scene, next_week() + 14.days()));
+    let unused = offered(&self::brief(&scene, next_week() + 7.days()));
     assert!(unused.len() == 3 && [room, flour, dim].iter().all(|photo| unused.contains(photo)), "{unused:?}");
-    assert_eq!(offered(&self::brief(&scene, next_week() + 21.days())).len(), 5, "a photo returns after two weeks");
+    assert_eq!(offered(&self::brief(&scene, next_week() + 14.days())).len(), 5, "a photo returns after two weeks");
 }
 
 #[test]
