@@ -4,11 +4,13 @@ use contract::program::Saved;
 use contract::promotions::{DismissGiftDay, GiftDay, ListGiftDays};
 use contract::{ApiError, Code};
 use dates::holidays::{self, Holiday};
+use domain::Mutation;
+use domain::document::holiday_choice::HolidayChoice;
 use domain::document::owner_note::OwnerNote;
-use domain::document::{Body as _, Document, Typed};
+use domain::document::{Body as _, Document, Typed, Write};
 use domain::id::PersonaId;
 use engine_core::dispatch::{Call, handler};
-use engine_core::engine::Engine;
+use engine_core::engine::{Engine, History, Note};
 use engine_core::errors::storage;
 use engine_planning::dates::holiday_choice;
 use jiff::ToSpan as _;
@@ -32,7 +34,8 @@ async fn of_persona(engine: &Engine, persona: PersonaId) -> Result<Vec<GiftDay>,
     let country = country(engine, persona, &choice).await?;
     let mut coming =
         holidays::between(&country, today.saturating_add(1.day()), today.saturating_add(AHEAD_DAYS.days()));
-    coming.retain(|holiday| holiday.is_gift_day && !choice.dismissed.contains(&(holiday.id.to_owned(), holiday.day)));
+    let dismissed = choice.dismissed.unwrap_or_default();
+    coming.retain(|holiday| holiday.is_gift_day && !dismissed.contains(&(holiday.id.to_owned(), holiday.day)));
     if coming.is_empty() {
         return Ok(Vec::new());
     }
@@ -67,14 +70,22 @@ async fn list_gift_days(call: &Call, command: ListGiftDays) -> Result<Vec<GiftDa
 async fn dismiss_gift_day(call: &Call, command: DismissGiftDay) -> Result<Saved, ApiError> {
     let engine = &*call.engine;
     let persona = persona_of(call, command.persona).await?;
-    let old = holiday_choice(engine, persona).await?;
+    let mut old = holiday_choice(engine, persona).await?;
     let unknown =
         || ApiError::new(Code::NotFound, "The persona’s country has no such gift day. `get_dates` lists them.");
     let mut coming = next_days(engine, &country(engine, persona, &old).await?).into_iter();
     let holiday = coming.find(|one| one.is_gift_day && one.id == command.holiday).ok_or_else(unknown)?;
+    if old.dismissed.is_none() {
+        // undoing an edit can't take a field away, so the empty list comes first
+        let with_list = HolidayChoice { dismissed: Some(Vec::new()), ..old.clone() };
+        let write = Mutation::WriteDocument(Write::edit(HolidayChoice::id_of(persona), &with_list, Some(&old)));
+        engine.try_mutate(&write, Note { history: History::Unlisted, ..Note::default() }).await??;
+        old = with_list;
+    }
     let mut new = old.clone();
-    new.dismissed.retain(|(id, day)| *id != command.holiday && *day >= today(engine));
-    new.dismissed.push((command.holiday, holiday.day));
-    new.dismissed.sort();
+    let dismissed = new.dismissed.get_or_insert_default();
+    dismissed.retain(|(id, day)| *id != command.holiday && *day >= today(engine));
+    dismissed.push((command.holiday, holiday.day));
+    dismissed.sort();
     save(engine, persona, &new, &old).await
 }

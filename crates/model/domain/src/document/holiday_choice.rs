@@ -18,8 +18,8 @@ pub struct HolidayChoice {
     /// Each holiday's id, with its lead time in days.
     pub ticked: Vec<(String, u8)>,
     /// The gift days that are no longer suggested, each with its day in that year.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub dismissed: Vec<(String, Date)>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub dismissed: Option<Vec<(String, Date)>>,
 }
 
 impl HolidayChoice {
@@ -55,7 +55,8 @@ impl Body for HolidayChoice {
         if self.ticked.iter().any(|(id, days)| id.len() > Self::ID_MAX || *days > Self::LEAD_DAYS_MAX) {
             return Err(FieldError::new("ticked", Problem::Invalid));
         }
-        if self.dismissed.len() > Self::TICKED_MAX || self.dismissed.iter().any(|(id, _)| id.len() > Self::ID_MAX) {
+        let dismissed = self.dismissed.as_deref().unwrap_or_default();
+        if dismissed.len() > Self::TICKED_MAX || dismissed.iter().any(|(id, _)| id.len() > Self::ID_MAX) {
             return Err(FieldError::new("dismissed", Problem::Invalid));
         }
         Ok(Self { country: field::text("country", &self.country, Self::ID_MAX)?, ..self })

@@ -67,8 +67,14 @@ pub(in crate::planner) async fn assign(
     stories.retain(|post| !is_about_changes || items.iter().any(|item| post.quotes(&item.topic.source.text)));
     if let Some(count) = number_asked_for(planner, answer) {
         let is_news = |post: &Post| items.iter().any(|item| post.quotes(&item.topic.source.text));
-        let count = count.saturating_sub(parts.posts.iter().filter(|(_, post)| !post.is_story).count());
-        keep_first(&mut offered, count * weeks_answered(answer), is_news, &openings, &written);
+        let in_feed = parts.posts.iter().filter(|(_, post)| !post.is_story).count();
+        keep_first(
+            &mut offered,
+            (count * weeks_answered(answer)).saturating_sub(in_feed),
+            is_news,
+            &openings,
+            &written,
+        );
     }
     offered.retain(|post| !is_about_changes || items.iter().any(|item| post.quotes(&item.topic.source.text)));
     let mut outcomes = pasted(&offered, &openings, &written);
