@@ -1,6 +1,6 @@
 //! `cargo xtask bench`, the part without a window: how quickly the `sendoff` that `SENDOFF_CLI` names starts, plans and publishes.
 //!
-//! Arguments choose among `version`, `week`, `punctuality` and `burst`. `--quick` makes the burst a fifth as large.
+//! Arguments choose among `version`, `week`, `year`, `punctuality` and `burst`. `--quick` makes the burst a fifth as large.
 //! It fails if a post is early, lost or sent twice, but never because of a figure.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, missing_debug_implementations)]
@@ -8,6 +8,7 @@
 mod burst;
 mod week;
 mod workspace;
+mod year;
 
 use std::path::Path;
 use std::process::{Command, Stdio};
@@ -19,12 +20,12 @@ use testkit::{Pds, programs};
 
 use workspace::{Workspace, arrivals, in_seconds};
 
-const PARTS: [&str; 4] = ["version", "week", "punctuality", "burst"];
+const PARTS: [&str; 5] = ["version", "week", "year", "punctuality", "burst"];
 
 fn main() {
     let (quick, chosen): (Vec<_>, Vec<_>) = std::env::args().skip(1).partition(|argument| argument == "--quick");
     assert!(chosen.iter().all(|part| PARTS.contains(&part.as_str())), "choose among {PARTS:?}");
-    let [with_version, with_week, with_punctuality, with_burst] =
+    let [with_version, with_week, with_year, with_punctuality, with_burst] =
         PARTS.map(|part| chosen.is_empty() || chosen.iter().any(|one| one == part));
     println!("\n{:<60}{:>10}{:>10}", "", "result", "target");
     if with_version {
@@ -32,6 +33,9 @@ fn main() {
     }
     if with_week {
         week::measure();
+    }
+    if with_year {
+        year::measure();
     }
     if !with_punctuality && !with_burst {
         return;

@@ -2,6 +2,7 @@
 
 use std::time::{Duration, Instant};
 
+use jiff::ToSpan as _;
 use serde_json::{Value, json};
 use testkit::Device;
 use testkit::model::{Reply, ScriptedModel};
@@ -21,6 +22,7 @@ pub fn measure() {
     row("  the brief with its contact sheet, and a writer's plan, s", slowest(1), "<= 2");
     row("  a connected writer's first post, from its last token, s", slowest(2), "<= 1");
     row("  its week, from the last token, s", slowest(3), "<= 2");
+    row("  four weeks of four posts, pasted at once, s", slowest(4), "<= 4");
     let [usual, large] = [TEXT, 10 * TEXT].map(|characters| week(&Site::bakery(), characters));
     row("  by rules with ten times the text, times as long", large[0] / usual[0], "<= 10");
     row("  by a writer with ten times the text, times as long", large[1] / usual[1], "<= 10");
@@ -75,7 +77,7 @@ fn streamed(device: &Device, posts: &[Value]) -> [f64; 2] {
 }
 
 /// The figures include the start of each process.
-fn week(site: &Site, more_text: usize) -> [f64; 4] {
+fn week(site: &Site, more_text: usize) -> [f64; 5] {
     let device = Device::new();
     let call = |command: &str, body: Value| device.call(command, body).unwrap();
     call("change_settings", json!({ "settings": { "private_servers": [site.exception()] } }));
@@ -109,5 +111,22 @@ fn week(site: &Site, more_text: usize) -> [f64; 4] {
     // other words, so that no card is found ready
     let other = answer.to_string().replace("Come in.", "Drop by.").replace("a moment", "no time");
     let [first_post, whole_week] = streamed(&device, &serde_json::from_str::<Vec<Value>>(&other).unwrap());
-    [by_rules, pasted, first_post, whole_week]
+    [by_rules, pasted, first_post, whole_week, month(&device, proposal["description"].as_str().unwrap())]
+}
+
+/// The seconds that sixteen posts take to import, after the weeks that have drafts.
+fn month(device: &Device, quotation: &str) -> f64 {
+    let call = |command: &str, body: Value| device.call(command, body).unwrap();
+    let from = testkit::scripted::now().to_zoned_datetime(jiff::tz::TimeZone::UTC).date() + 28.days();
+    let mut brief = call("get_week_brief", json!({ "from": from, "weeks": 4 }));
+    brief["slots"] =
+        brief["slots"].as_array().unwrap().chunks(7).flat_map(|week| week.iter().step_by(2)).cloned().collect();
+    let code = brief["text"].as_str().unwrap().split("\"plan\": \"").nth(1).unwrap().split('"').next().unwrap();
+    let text = json!({ "plan": code, "posts": answer(&brief, quotation) }).to_string();
+    // other words than the earlier weeks had
+    let text = text.replace("Come in.", "Say hi.").replace(r#""text":""#, r#""text":"Hello! "#);
+    let start = Instant::now();
+    let imported = call("import_week_plan", json!({ "text": text }));
+    assert_eq!(imported["added"].as_array().unwrap().len(), 16, "{imported}");
+    start.elapsed().as_secs_f64()
 }

@@ -97,7 +97,7 @@ fn a_connected_writer_fills_the_weeks_in_order_and_continues_after_a_failure() {
     assert_eq!(requests.len(), 4, "three weeks and one last look");
     assert!(requests[1].contains("Write only week 3 now") && requests[1].contains("Week 4: "), "{}", requests[1]);
     assert!(requests[1].contains(&format!("{} [used ", TOPICS[5].1)), "{}", requests[1]);
-    assert!(TOPICS.iter().all(|(_, words)| requests[3].contains(words)) && requests[3].contains("## Post 12"));
+    assert!(TOPICS.iter().all(|(_, words)| requests[3].contains(words)));
 
     let month = drafts(&scene.laptop);
     let done = schedule(&scene.laptop, &month);

@@ -119,7 +119,7 @@ fn from_an_empty_profile_a_week_goes_out_once_with_its_pictures_after_quitting()
 
 #[test]
 fn the_plan_says_which_drafts_need_sendoff_to_be_opened_again() {
-    let f = Fixture::new(Service::Zernio);
+    let f = new_user();
     set_up(&f.app, &["instagram"]);
     let account = f.ask("list_accounts", json!({}))[0]["account"]["id"].take();
     let needs = || f.ask("get_week_schedule", json!({ "weeks": 4 }))["needs_sendoff"].take();
@@ -130,14 +130,12 @@ fn the_plan_says_which_drafts_need_sendoff_to_be_opened_again() {
     plan(100);
     assert_eq!(needs(), Value::Null, "its owner posts them");
 
-    f.server.state().channels.clear();
-    f.ask("save_service_key", key(&f.server, KEY));
     approve(&f.app, &f.server, sign_in("instagram", &account));
     let far = drafts(&f.app);
     plan(7);
     let needs = needs();
     assert_eq!((needs.as_array().unwrap().len(), &needs[0]["post"]), (far.len(), &far[0]["post"]));
-    assert_eq!(time(&needs[0]["from"]), time(&far[0]["at"]) - SignedDuration::from_hours(24 * Service::LEAD_DAYS));
+    assert_eq!(time(&needs[0]["from"]), time(&far[0]["at"]) - LEAD);
     assert_eq!(time(&needs[0]["by"]), time(&far[0]["at"]) - SignedDuration::from_hours(24));
 }
 
