@@ -140,7 +140,9 @@ impl Promotions {
         let today = today(engine);
         let is_about_it = |entry: &&Entry| {
             let is_dropped = entry.post.deleted || (entry.is_open() && entry.time.at < engine.now());
-            entry.proposal.topic.subject() == Some(one.subject) && !is_dropped && entry.story_of.is_none()
+            let topic = &entry.proposal.topic;
+            let gives_way = entry.is_unwritten() && !topic.is_own();
+            topic.subject() == Some(one.subject) && !is_dropped && !gives_way && entry.story_of.is_none()
         };
         let about = Vec::from_iter(history.iter().filter(is_about_it));
         let told = about.iter().map(|entry| day_of(entry)).chain(one.told).fold(today, Date::min);
