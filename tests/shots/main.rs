@@ -150,6 +150,17 @@ const SCREENS: &[Screen] = &[
             window.script("document.querySelector('#plan-notes-toggle[aria-expanded=false]')?.click()", &[]);
         },
     },
+    Screen {
+        name: "month",
+        route: "#/calendar/plan",
+        ready: "#plan-weeks",
+        then: |window| {
+            click(window, "#plan-weeks input[value='4']");
+            window.find("//*[contains(@class, 'plan-card')]/img");
+            // the other shots show one week
+            window.script("localStorage.removeItem('plan-weeks')", &[]);
+        },
+    },
     Screen { name: "calendar", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["1"]) },
     Screen { name: "calendar-current", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["j"]) },
     Screen { name: "calendar-week", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["2"]) },

@@ -64,6 +64,7 @@ mod looks;
 mod machine;
 mod mentions;
 mod missed;
+mod month;
 mod navigation;
 mod office_proxy;
 mod onboarding;

@@ -15,10 +15,10 @@ use url::{Position, Url};
 use crate::desk::{Desk, PATIENCE, add_manual, by_id, change_settings, create_post, inspect, lists_persona};
 use crate::week_plan::{MENU, drafts, shows};
 
-const CLOSED: &str = "//body[not(.//dialog[@open])]";
+pub const CLOSED: &str = "//body[not(.//dialog[@open])]";
 
 /// A new profile with a manual account on each network, and a new user's Zernio.
-fn open(desk: &mut Desk, manual: &[(&str, &str)]) -> (Window, ServiceServer, Vec<Value>) {
+pub fn open(desk: &mut Desk, manual: &[(&str, &str)]) -> (Window, ServiceServer, Vec<Value>) {
     let zernio = ServiceServer::start(Service::Zernio);
     zernio.state().channels.clear();
     zernio.state().is_free_plan = true;
@@ -34,7 +34,7 @@ fn open(desk: &mut Desk, manual: &[(&str, &str)]) -> (Window, ServiceServer, Vec
     (window, zernio, accounts)
 }
 
-fn has_focus(window: &Window, id: &str) {
+pub fn has_focus(window: &Window, id: &str) {
     until_is("the focus", &json!(id), PATIENCE, || window.script("return document.activeElement.id", &[]));
 }
 
@@ -51,7 +51,7 @@ fn come_back(url: &str) {
     assert!(page.starts_with("HTTP/1.1 200"), "{page}");
 }
 
-fn sign_in(desk: &Desk, zernio: &ServiceServer) {
+pub fn sign_in(desk: &Desk, zernio: &ServiceServer) {
     assert!(desk.opened().starts_with(&zernio.origin()));
     come_back(&zernio.finish_sign_in().unwrap());
 }
@@ -289,6 +289,8 @@ fn before_scheduling_the_bar_counts_only_the_drafts_that_zernio_would_take() {
     sign_in(&desk, &zernio);
     let near = week.len() - 1;
     window.find(&format!("{CLOSED}//*[@id='week-automatic'][contains(., '{near} posts go out by themselves')]"));
+    shows(window, "#open-again", 0);
+    by_id(window, "plan-show-others").click();
     window.find("//*[@id='open-again'][contains(., '1 post is too far ahead for Zernio')]");
     inspect(window, "one-key-too-far");
 }

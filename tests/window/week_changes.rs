@@ -68,7 +68,7 @@ fn has_caption(window: &Window, draft: &Value, words: &str) {
 }
 
 /// Nothing covers its top or its bottom.
-fn is_in_view(window: &Window, selector: &str) {
+pub fn is_in_view(window: &Window, selector: &str) {
     let code = "const it = document.querySelector(arguments[0]); const box = it.getBoundingClientRect(); \
         return [box.top + 4, box.bottom - 4].every(y => it.contains(document.elementFromPoint(box.x + box.width / 2, y)))";
     until_is(selector, &json!(true), PATIENCE, || window.script(code, &[json!(selector)]));

@@ -37,6 +37,12 @@ pub fn copy_brief(window: &Window) -> String {
     String::from_utf8(copied("UTF8_STRING", b"# Brief")).unwrap()
 }
 
+/// The id of the source that has `quotation`.
+pub fn source_of(brief: &str, quotation: &str) -> Option<String> {
+    let before = brief.rsplit_once(quotation).unwrap_or_else(|| panic!("{quotation} isn't in {brief}")).0;
+    (1..50).rev().map(|number| format!("S{number}")).find(|id| before.contains(&format!("{id} (")))
+}
+
 /// A chat's answer to `brief`. It gives each post a slot, and the source that has its first quotation.
 pub fn answer(brief: &str, mut posts: Vec<Value>) -> String {
     let after = |start: &str| brief.rsplit_once(start).unwrap().1;
@@ -44,9 +50,8 @@ pub fn answer(brief: &str, mut posts: Vec<Value>) -> String {
     let mut items = Vec::new();
     for (post, (slot, _)) in posts.iter_mut().zip(slots) {
         let quotation = post["support"][0].as_str().unwrap();
-        let before = brief.rsplit_once(quotation).unwrap_or_else(|| panic!("{quotation} isn't in {brief}")).0;
-        match (1..50).rev().find(|number| before.contains(&format!("S{number} ("))) {
-            Some(source) => post["source"] = json!(format!("S{source}")),
+        match source_of(brief, quotation) {
+            Some(source) => post["source"] = json!(source),
             // the owner's notes come before the sources
             None => items.push(json!({ "words": quotation, "kind": "offer" })),
         }
@@ -65,11 +70,14 @@ pub fn menu_posts() -> Vec<Value> {
     posts_about(MENU)
 }
 
+pub fn menu_post(line: &str, format: &str) -> Value {
+    let dish = line.split(':').next().unwrap();
+    let text = format!("On the counter: {}", line.replacen(':', ",", 1));
+    json!({ "format": format, "title": dish, "text": text, "support": [line], "hashtags": ["bakery"], "card": { "headline": dish } })
+}
+
 fn posts_about(menu: &str) -> Vec<Value> {
-    let post = |(line, format): (&str, &str)| {
-        let (dish, text) = (line.split(':').next().unwrap(), format!("On the counter: {}", line.replacen(':', ",", 1)));
-        json!({ "format": format, "title": dish, "text": text, "support": [line], "hashtags": ["bakery"], "card": { "headline": dish } })
-    };
+    let post = |(line, format)| menu_post(line, format);
     menu.split("\n\n").zip(["offer", "tip", "season"].into_iter().cycle()).take(7).map(post).collect()
 }
 
@@ -222,7 +230,7 @@ fn an_answer_is_refused_completed_undone_and_pasted_after_a_restart() {
     by_id(&window, "plan-write-week");
     shows(&window, "#plan-answer", 0);
     by_id(&window, "plan-switch-writer").click();
-    by_id(&window, "plan-other-week").click();
+    by_id(&window, "plan-later").click();
     let following = answer(&copy_brief(&window), menu_posts());
     assert_ne!(following, whole);
     drop(window);
@@ -320,7 +328,9 @@ fn a_pasted_article_becomes_drafts_and_a_brief_of_its_own() {
     window.find("//*[@id='plan-chat']//h2[contains(., 'Keeping rye')]");
     assert!(copy_brief(&window).contains("Every post is about the long piece"));
     by_id(&window, "plan-back").click();
-    shows(&window, ".planned-post", 2);
+    // they are spread over two weeks
+    shows(&window, ".planned-post", 1);
+    window.see("1 draft waits in another week.");
 }
 
 #[test]

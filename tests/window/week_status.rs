@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use testkit::until_is;
 use testkit::window::Window;
 
-use crate::desk::{Desk, PATIENCE, by_id, inspect};
+use crate::desk::{Desk, PATIENCE, by_id, choose_in_menu, inspect};
 use crate::looks::plan_two_drafts;
 use crate::week_plan::{drafts, shows};
 
@@ -90,10 +90,10 @@ fn the_look_picker_comes_into_view() {
         let scroll =
             "const page = document.getElementById('week-plan'); page.scrollTop = 5000; return page.scrollTop > 0";
         assert_eq!(window.script(scroll, &[]), true);
-        by_id(window, "plan-change-look").click();
+        choose_in_menu(window, "plan-more", "Change look");
         is_focused_in_view(window, "plan-look");
     }
-    by_id(window, "plan-change-look").click();
+    window.find("//*[@id='plan-look']/button").click();
     shows(window, "#looks", 0);
 }
 

@@ -36,6 +36,8 @@ const STARTS: usize = 11;
 const KEYSTROKES: u32 = 280;
 const VISITS: u32 = 5;
 const WEEK_VISITS: u32 = 11;
+/// The sample's four weeks have at least so many.
+const MONTH_POSTS: usize = 12;
 
 fn main() -> Result<()> {
     let mut arguments = std::env::args_os().skip(1).map(PathBuf::from);
@@ -192,9 +194,17 @@ fn planned_week(program: &Path, sendoff: &Path, profile: &Path) -> Result<()> {
     let window = Window::open(program, profile, &[]);
     wait(&window, OURS_READY);
     std::thread::sleep(AT_REST);
-    let [opened, silences] = page::planned_week(&window, WEEK_VISITS);
+    let [opened, silences] = page::planned_week(&window, WEEK_VISITS, ".planned-post", 7);
     row("the planned week opens", &opened.both(), "< 100");
     row("the planned week: longest silence of the window", &silences.both(), "< 50");
+
+    let planned = window.call("list_planned_drafts", &json!({}));
+    let persona = planned.pointer("/drafts/0/persona");
+    window.call("draft_week", &json!({ "persona": persona, "weeks": 4, "by": "rules" }));
+    window.script("localStorage.setItem('plan-weeks', '4')", &[]);
+    let [opened, silences] = page::planned_week(&window, WEEK_VISITS, ".plan-card", MONTH_POSTS);
+    row("the planned month opens", &opened.both(), "< 200");
+    row("the planned month: longest silence of the window", &silences.both(), "< 50");
     Ok(())
 }
 

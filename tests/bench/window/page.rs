@@ -57,13 +57,14 @@ pub fn growth(window: &Window, words: &[&str], post: &Value) -> Vec<(String, Tim
     all.into_iter().map(|(name, times)| (name, Times::new(times))).collect()
 }
 
-/// Opens the sample's planned week: how long until its posts are painted, and the longest silence of the window meanwhile.
-pub fn planned_week(window: &Window, rounds: u32) -> [Times; 2] {
+/// Opens the sample's plan: how long until so many `posts` that match `selector` are painted, and the longest silence of the window meanwhile.
+pub fn planned_week(window: &Window, rounds: u32, selector: &str, posts: usize) -> [Times; 2] {
     let script = concat!(
         with_frames!("week.js"),
-        "plannedWeek({ pause, beat, task, watchSilence }, arguments[0]).catch((error) => ({ error: String(error) })).then(arguments[1])"
+        "plannedWeek({ pause, beat, task, watchSilence }, arguments[0], arguments[1], arguments[2])",
+        ".catch((error) => ({ error: String(error) })).then(arguments[3])"
     );
-    let answer = window.script_until_done(script, &[json!(rounds)]);
+    let answer = window.script_until_done(script, &[json!(rounds), json!(selector), json!(posts)]);
     [times(&answer, "opened"), times(&answer, "silences")]
 }
 

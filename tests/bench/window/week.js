@@ -1,6 +1,5 @@
-// Opens the sample's planned week again and again. `page.rs` calls `plannedWeek` with the helpers of `frames.js`.
+// Opens the sample's plan again and again. `page.rs` calls `plannedWeek` with the helpers of `frames.js`.
 
-const TILES = 7
 const PATIENCE_MS = 10000
 const SETTLE_MS = 500
 
@@ -27,16 +26,18 @@ async function visit(frames, hash, selector, count) {
 /**
  * @param {Frames} frames
  * @param {number} rounds
+ * @param {string} selector of a post
+ * @param {number} posts
  */
 // oxlint-disable-next-line no-unused-vars
-async function plannedWeek(frames, rounds) {
+async function plannedWeek(frames, rounds, selector, posts) {
   const opened = []
   const silences = []
   for (let round = 0; round < rounds; round++) {
     await visit(frames, '#/settings', '.bar h1', 1)
     await frames.pause(SETTLE_MS)
     const longestSilence = frames.watchSilence()
-    opened.push(await visit(frames, '#/calendar/plan', '.planned-post', TILES))
+    opened.push(await visit(frames, '#/calendar/plan', selector, posts))
     // the pictures and the checks follow
     await frames.pause(SETTLE_MS)
     silences.push(longestSilence())

@@ -176,6 +176,11 @@ impl ScriptedModel {
         Self::serving("/v1", Ollama)
     }
 
+    /// As [`Self::start`], but `writer` makes each reply from the last message's text.
+    pub fn answering(writer: impl Fn(&str) -> Reply + Send + Sync + 'static) -> Self {
+        Self::serving("/v1", Answering(writer))
+    }
+
     fn serving(base: &'static str, service: impl Service) -> Self {
         let state = Arc::<Mutex<State>>::default();
         let shared = Arc::clone(&state);
@@ -238,6 +243,19 @@ impl Service for Ollama {
             _ => return None,
         };
         Some(Reply::json(200, &body))
+    }
+}
+
+struct Answering<W>(W);
+
+impl<W: Fn(&str) -> Reply + Send + Sync + 'static> Service for Answering<W> {
+    fn answer(&self, request: &Request, state: &Mutex<State>) -> Option<Reply> {
+        Ollama.answer(request, state).or_else(|| {
+            let body: Value = serde_json::from_str(&request.text()).ok()?;
+            let content = &body["messages"].as_array()?.last()?["content"];
+            let in_parts = || content.as_array()?.iter().find_map(|part| part["text"].as_str());
+            content.as_str().or_else(in_parts).map(&self.0)
+        })
     }
 }
 
