@@ -45,7 +45,8 @@ impl Place {
     pub(in crate::planner) fn is_spare(&self) -> bool {
         let is_plain = |entry: &Entry| {
             let topic = &entry.proposal.topic;
-            !topic.is_own() && topic.owners_idea().is_none() && topic.subject().is_none() && !entry.is_story()
+            let promotes = topic.subject().is_some() && !entry.is_unwritten();
+            !topic.is_own() && topic.owners_idea().is_none() && !promotes && !entry.is_story()
         };
         self.slot.part.is_none() && self.entry.as_ref().is_none_or(is_plain)
     }
