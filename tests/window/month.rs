@@ -88,7 +88,7 @@ impl Writer {
 
     /// It reads the note and writes each week. It corrects nothing, and takes no last look.
     fn reply(&self, request: &str) -> Reply {
-        if request.starts_with("# Brief") && request.contains("Write only week") {
+        if request.contains("Write only week") {
             return Reply::text(&self.answer(request, request));
         }
         if !request.contains("Split it into items") {
