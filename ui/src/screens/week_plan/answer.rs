@@ -143,7 +143,9 @@ pub fn remarks(done: &WeekImported, drafts: &[&PlannedDraftView], toaster: &Toas
         let has_warning = (!draft.problems.is_empty() && draft.needs_review()) || !draft.contradictions.is_empty();
         has_warning && done.doubtful.contains(&draft.post)
     };
-    let needs_correction = drafts.iter().any(is_open);
+    // a follow-up that is only about photos or long quotations has no doubtful post
+    let is_about_pictures = done.follow_up.is_some() && done.doubtful.is_empty() && done.missing.is_none();
+    let needs_correction = is_about_pictures || drafts.iter().any(is_open);
     let follow_up =
         done.follow_up.as_ref().filter(|_| done.next.is_none() && (needs_correction || done.missing.is_some()));
     if done.notes.is_empty() && follow_up.is_none() {
