@@ -13,7 +13,7 @@ use crate::i18n::WeekPlanTexts;
 use crate::keys::Shortcut;
 use crate::screen::{Entry, Place};
 use crate::screens::Route;
-use crate::screens::looks::{ANOTHER_DESIGN, CHANGE_PHOTO, EDIT_WORDS, NEXT_SLIDE, PREVIOUS_SLIDE};
+use crate::screens::looks::{ANOTHER_DESIGN, CHANGE_PHOTO, EDIT_WORDS, NEXT_SLIDE, PREVIOUS_SLIDE, STORY};
 
 pub const PLAN_WEEK: Shortcut = Shortcut::new(Route::Ideas, "p", |t| t.assistant.plan_week());
 
@@ -40,6 +40,7 @@ pub const ENTRY: Entry = Entry::page(Place::Behind(Route::Calendar), |t| t.week_
         KEEP,
         EDIT,
         ASK,
+        STORY,
         ANOTHER_DESIGN,
         CHANGE_PHOTO,
         EDIT_WORDS,
