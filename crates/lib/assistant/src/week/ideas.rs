@@ -22,6 +22,7 @@ pub(super) const ANSWERED_MAX: usize = 2 * FULL;
 /// Characters.
 const TITLE_MAX: usize = 160;
 const CLOSED_TITLE_MAX: usize = 60;
+const LEFT_MAX: usize = 2_500;
 const LABEL_DIGITS: usize = 6;
 const HEADING: &str = "Ideas and general advice";
 
@@ -133,6 +134,18 @@ impl Week {
         visible(&format!("{} ({}): {title}", idea.label(), Vec::from_iter(details.into_iter().flatten()).join(", ")))
     }
 
+    fn open_ideas(&self, room: usize) -> String {
+        let open = self.stock.iter().flat_map(|stock| &stock.open);
+        let offered = open.filter(|idea| !idea.awaits_answer && (idea.is_ticked || self.form == Form::Full));
+        fenced_list("Open ideas", offered.map(|idea| self.idea_line(idea)), room)
+    }
+
+    /// For a later week of the same conversation, whose brief had no labels for the ideas of its first answer.
+    pub(super) fn ideas_left(&self) -> String {
+        let open = self.open_ideas(LEFT_MAX);
+        if open.is_empty() { open } else { format!("{USE}\n{open}") }
+    }
+
     /// The brief's section, in at most `room` characters. The short form has only the ticked ideas.
     pub(super) fn idea_section(&self, room: usize) -> String {
         let Some(stock) = &self.stock else { return String::new() };
@@ -142,9 +155,7 @@ impl Week {
         let fixed = length(&section(HEADING, &[advice, &request, USE, "", ""].join("\n")));
         let Some(left) = room.checked_sub(fixed) else { return String::new() };
 
-        let offered =
-            stock.open.iter().filter(|idea| !idea.awaits_answer && (idea.is_ticked || self.form == Form::Full));
-        let open = fenced_list("Open ideas", offered.map(|idea| self.idea_line(idea)), left);
+        let open = self.open_ideas(left);
         let waiting = stock.open.iter().filter(|idea| idea.awaits_answer).map(|idea| &idea.suggestion.title);
         let known = waiting.chain(&stock.closed).filter(|_| wanted > 0);
         let known = known.map(|title| shortened(&visible(title), CLOSED_TITLE_MAX));

@@ -140,6 +140,7 @@ impl Week {
             section("Rules", &rules),
             section("More material, under new numbers", &sources),
             section("The photos that are free now, as far as you know them", &self.free_photos()),
+            section("Ideas", &self.ideas_left()),
             section("Write these again too", &corrections(failed)),
         ];
         format!(
