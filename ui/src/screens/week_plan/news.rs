@@ -38,7 +38,8 @@ pub(super) fn has_brought_words() -> bool {
 #[hook]
 pub fn use_tell() -> Callback<(Option<PersonaId>, String)> {
     let go = use_go();
-    let is_open = matches!(use_route::<Route>(), Some(Route::WeekPlan));
+    let route = use_route::<Route>();
+    let is_open = matches!(route, Some(Route::WeekPlan));
     Callback::from(move |(persona, words)| {
         if is_open {
             return start_message(words);

@@ -7,7 +7,7 @@ use dates::holidays::{self, Holiday};
 use domain::Mutation;
 use domain::document::holiday_choice::HolidayChoice;
 use domain::document::owner_note::OwnerNote;
-use domain::document::{Body as _, Document, Typed, Write};
+use domain::document::{Document, Registered as _, Typed, Write};
 use domain::id::PersonaId;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::{Engine, History, Note};

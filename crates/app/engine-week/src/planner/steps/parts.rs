@@ -6,7 +6,6 @@ use contract::ApiError;
 use domain::document::news::Kind;
 use domain::promotion::{Due, Part};
 use jiff::ToSpan as _;
-use jiff::civil::Date;
 
 use super::parse::Answer;
 use crate::planner::Planner;
