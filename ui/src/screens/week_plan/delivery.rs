@@ -146,7 +146,7 @@ fn open_again(needs: &[NeedsSendoff], accounts: &[&Account], clock: &Clock) -> H
     let t = texts.automatic_publishing;
     let Some((first, from)) = needs.iter().find_map(|need| Some((need, need.from?))) else { return Html::default() };
     let Some(account) = accounts.iter().find(|account| account.id == first.account) else { return Html::default() };
-    let scheduler = Service::of(account).map_or(account.network.name(), Service::name);
+    let scheduler = Service::of(account).map_or(account.network.name(), |service| service.descriptor().name);
     let posts = count_posts(needs.iter().filter(|need| need.from.is_some()));
     let day = |at| texts.time.long_day_in_sentence(clock.local(at).date(), clock.today());
     let why = t.open_again_why(posts, scheduler, &day(from));
