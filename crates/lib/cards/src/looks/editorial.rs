@@ -5,7 +5,7 @@ use shaping::Area;
 use super::api::Layout;
 use super::block::{Block, Pen};
 use super::faces::{Face, Faces, Role, Typesetter};
-use super::oklch::{legible, oklch};
+use super::oklch::{Oklch, legible, oklch};
 use super::palette::{Palette, Seeds, Tone};
 use super::plan::{Plan, Side};
 use super::shapes::{Shape, around, between, centre, line, moved, rectangle, rounded};
@@ -114,7 +114,10 @@ impl Style for Editorial {
             sheet.fill(rectangle(page), tone.ground);
         }
         let [glow, ..] = tone.art;
-        sheet.glow(page, glow, tone);
+        // a deep colour on paper would look like a smudge
+        let own = Oklch::of(glow);
+        let is_pale = Oklch::of(tone.ground).lightness > 0.9;
+        sheet.glow(page, if is_pale { oklch(0.82, own.chroma.min(0.11), own.hue) } else { glow }, tone);
         sheet.grain();
         let left = MARGIN + page.x / 2.0;
         let masthead = between(left, page.y + 52.0, safe.width - left, page.y + 148.0);

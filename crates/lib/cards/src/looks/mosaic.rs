@@ -39,6 +39,12 @@ const FOUR: &[Strips] = &[
     &[(0.66, &[1.0]), (0.34, &[THIRD, THIRD, THIRD])],
 ];
 
+/// A photo and its part of the card, which it fills unless that would cut its subject.
+struct Tile<'a> {
+    plan: Plan<'a>,
+    slot: Area,
+}
+
 /// The area's parts with these shares, from left to right or from top to bottom.
 fn divided(area: Area, shares: &[f32], is_across: bool, gap: f32) -> Vec<Area> {
     let length = if is_across { area.width } else { area.height } + gap;
@@ -65,7 +71,7 @@ fn overlap(one: Area, other: Area) -> Area {
 }
 
 /// Each photo's place, in one of the arrangements that keep the most of the subjects.
-fn arranged<'a>(sheet: &Sheet<'_>, whole: &Plan<'a>, sources: &[Source<'a>]) -> Vec<Plan<'a>> {
+fn arranged<'a>(sheet: &Sheet<'_>, whole: &Plan<'a>, sources: &[Source<'a>]) -> Vec<Tile<'a>> {
     let is_rounded = sheet.style.tile_radius().is_some();
     let header = sheet.safe.y * HEADER_SHARE;
     let below_header = between(0.0, header, sheet.area.width, sheet.area.height);
@@ -91,8 +97,11 @@ fn arranged<'a>(sheet: &Sheet<'_>, whole: &Plan<'a>, sources: &[Source<'a>]) -> 
         if sheet.setter.is_right_to_left {
             frames.iter_mut().for_each(|frame| frame.x = area.x + area.right() - frame.right());
         }
-        let tile = |(source, frame): (&Source<'a>, Area)| whole.tile(*source, frame, overlap(frame, clear));
-        let (tiles, kept): (Vec<Plan<'a>>, Vec<f32>) = sources.iter().zip(frames).map(tile).unzip();
+        let tile = |(source, slot): (&Source<'a>, Area)| {
+            let (plan, kept) = whole.tile(*source, slot, overlap(slot, clear));
+            (Tile { plan, slot }, kept)
+        };
+        let (tiles, kept): (Vec<Tile<'a>>, Vec<f32>) = sources.iter().zip(frames).map(tile).unzip();
         // the worst crop is the one that people notice
         let worst = kept.iter().copied().fold(1.0, f32::min);
         (f32::midpoint(worst, kept.iter().sum::<f32>() / kept.len() as f32), tiles)
@@ -134,12 +143,16 @@ pub fn draw<'a>(sheet: &mut Sheet<'_>, first: Source<'a>, more: &'a [Photo], des
     let sources = Vec::from_iter(std::iter::once(first).chain(more.iter().map(Source::new)).take(PHOTOS_MAX));
     let whole = plan::for_several(sheet, first, design);
     let mut tiles = arranged(sheet, &whole, &sources);
-    if let Some((tile, framing)) = tiles.first_mut().zip(design.framing) {
-        tile.image = first.as_chosen(tile.frame, framing);
+    if let Some((Tile { plan, .. }, framing)) = tiles.first_mut().zip(design.framing) {
+        plan.image = first.as_chosen(plan.frame, framing);
     }
     let style = sheet.style;
-    for tile in &tiles {
-        sheet.photo(tile, style.tile_radius().unwrap_or(0.0));
+    let radius = style.tile_radius().unwrap_or(0.0);
+    for Tile { plan, slot } in &tiles {
+        if plan.frame.width * plan.frame.height < slot.width * slot.height {
+            sheet.blurred(plan.source, *slot, radius);
+        }
+        sheet.photo(plan, radius);
     }
     if style.tile_radius().is_some() {
         let (words, strip) = whole.divided(style.padding(Layout::Split));
@@ -149,7 +162,7 @@ pub fn draw<'a>(sheet: &mut Sheet<'_>, first: Source<'a>, more: &'a [Photo], des
         style.with_photo(sheet, &whole);
     }
     for (place, (tile, field)) in tiles.iter().zip(LABELS).enumerate() {
-        label(sheet, tile, field, place > 0);
+        label(sheet, &tile.plan, field, place > 0);
     }
-    tiles.first().copied().unwrap_or(whole)
+    tiles.first().map_or(whole, |tile| tile.plan)
 }
