@@ -1,3 +1,8 @@
+posts =
+    { $count ->
+        [one] { $count } Beitrag
+       *[other] { $count } Beiträge
+    }
 side = Ideen
 change-look = Look ändern
 add-post = Beitrag hinzufügen

@@ -1,5 +1,11 @@
 ### The frame of the planned week: its header, its last tile and the bar below it.
 
+# $count (Number)
+posts =
+    { $count ->
+        [one] { $count } post
+       *[other] { $count } posts
+    }
 side = Ideas
 change-look = Change look
 add-post = Add a post

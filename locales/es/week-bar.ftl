@@ -1,3 +1,8 @@
+posts =
+    { $count ->
+        [one] { $count } publicación
+       *[other] { $count } publicaciones
+    }
 change-look = Cambiar el estilo
 add-post = Añadir una publicación
 add-post-hint = a partir de una foto, un artículo o una idea

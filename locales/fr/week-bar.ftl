@@ -1,3 +1,8 @@
+posts =
+    { $count ->
+        [one] { $count } post
+       *[other] { $count } posts
+    }
 change-look = Changer de style
 add-post = Ajouter un post
 add-post-hint = à partir d’une photo, d’un article ou d’une idée

@@ -1,3 +1,8 @@
+posts =
+    { $count ->
+        [one] { $count } post
+       *[other] { $count } posts
+    }
 change-look = Mudar o estilo
 add-post = Adicionar um post
 add-post-hint = a partir de uma foto, um artigo ou uma ideia
