@@ -156,10 +156,12 @@ impl Style for Soft {
             let foot = sheet.palette.against(tone);
             let y = safe.bottom() - 180.0;
             let words = between(MARGIN - 16.0, safe.y + 70.0, safe.width - MARGIN + 16.0, y - 60.0);
+            // a second colour must not outweigh the main one
+            let color = if tone.ground == sheet.palette.dark.ground { honey } else { own };
             let Banded { block, top: first, band } =
-                sheet.set_banded(words, legible(sheet.palette.dark.ground, honey, 4.6));
+                sheet.set_banded(words, legible(sheet.palette.dark.ground, color, 4.6));
             if let Some(band) = band {
-                sheet.fill(hill(card, band.y, 16.0, 0.4), honey);
+                sheet.fill(hill(card, band.y, 16.0, 0.4), color);
                 sheet.fill(hill(card, band.bottom(), 16.0, 1.3), tone.ground);
             }
             sheet.fill(hill(card, y, 20.0, 2.4), foot.ground);
