@@ -53,8 +53,8 @@ answer-too-large = Das ist zu lang für einen Wochenplan. Kopieren Sie nur die l
 answer-other-persona = Dieser Plan wurde für eine andere Persona geschrieben. Wechseln Sie zu ihr oder kopieren Sie das Briefing dieser Persona und fragen Sie noch einmal.
 answer-incomplete =
     { $count ->
-        [one] Die Antwort ist unvollständig: { $count } Beitrag fehlt. Senden Sie die Nachfrage an denselben Chat und fügen Sie seine Antwort hier ein.
-       *[other] Die Antwort ist unvollständig: { $count } Beiträge fehlen. Senden Sie die Nachfrage an denselben Chat und fügen Sie seine Antwort hier ein.
+        [one] Die Antwort ist unvollständig: { $count } Beitrag fehlt. Die nächste Nachricht an denselben Chat fragt danach.
+       *[other] Die Antwort ist unvollständig: { $count } Beiträge fehlen. Die nächste Nachricht an denselben Chat fragt danach.
     }
 answer-moved =
     { $count ->

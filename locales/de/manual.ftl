@@ -51,7 +51,7 @@ week-withheld =
        *[other] { $count } Beiträge fehlen, weil sie angehalten sind, geändert wurden oder eine Freigabe brauchen.
     }
 week-posted = Am Handy als gepostet markiert: { $count }
-save-week = Ganze Woche speichern
+save-week = Alle als Dateien speichern
 week-hint =
     { $count ->
         [one] { $count } Beitrag, nach Tag benannt

@@ -56,7 +56,7 @@ dismiss = Ausblenden
 
 lines = Text im Reel
 waits = { $day } lässt sich einplanen, sobald das Reel fertig ist
-could-be-reel = Einer der Beiträge dieser Woche könnte ein Reel sein.
+could-be-reel = Einer dieser Beiträge könnte ein Reel sein.
 settings = Einstellungen für { $networks }
 asked-once = Ihre Antworten gelten auch für später geplante Beiträge.
 answer-saved = Für dieses und spätere Reels gespeichert.

@@ -74,8 +74,8 @@ answer-other-persona = This plan was written for another persona. Switch to that
 # $count (Number)
 answer-incomplete =
     { $count ->
-        [one] The answer is incomplete: { $count } post is missing. Send the follow-up to the same chat, and paste its answer here.
-       *[other] The answer is incomplete: { $count } posts are missing. Send the follow-up to the same chat, and paste its answer here.
+        [one] The answer is incomplete: { $count } post is missing. The next message to the same chat asks for it.
+       *[other] The answer is incomplete: { $count } posts are missing. The next message to the same chat asks for them.
     }
 # $count (Number)
 answer-moved =

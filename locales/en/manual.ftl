@@ -68,7 +68,7 @@ week-withheld =
     }
 # $count (Digits)
 week-posted = Marked as posted on your phone: { $count }
-save-week = Save the whole week
+save-week = Save all as files
 # $count (Digits)
 week-hint =
     { $count ->

@@ -69,7 +69,7 @@ dismiss = Dismiss
 lines = Words in the Reel
 # $day (String)
 waits = Schedule { $day } when its Reel is ready
-could-be-reel = One of this week’s posts could be a Reel.
+could-be-reel = One of these posts could be a Reel.
 # $networks (String)
 settings = Settings for { $networks }
 asked-once = Your answers also apply to the posts that are planned later.

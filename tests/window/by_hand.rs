@@ -95,7 +95,7 @@ fn a_due_post_is_finished_in_its_sheet_without_leaving_today() {
     window.see("1 post is ready.");
     // it asks for the code at once; a computer without a private network gets an error instead
     window.find("//*[@id='phone-panel'][.//*[@id='phone-url'] or .//button[contains(., 'Try again')]]");
-    window.button("Save the whole week");
+    window.button("Save all as files");
     window.press(&[key::ESCAPE]);
 
     window.button("Post it now").click();

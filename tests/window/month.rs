@@ -108,7 +108,7 @@ fn add_menu_for_two_posts_a_week(window: &Window) {
     window.call("set_plan_settings", &json!({ "persona": persona, "posts_per_week": 2 }));
 }
 
-fn choose_weeks(window: &Window, label: &str) {
+pub fn choose_weeks(window: &Window, label: &str) {
     window.find(&format!("//*[@id='plan-weeks']//label[contains(., '{label}')]")).click();
 }
 
@@ -185,6 +185,32 @@ fn a_month_with_a_promotion_is_planned_and_scheduled_in_at_most_eight_actions() 
 
 #[test]
 #[ignore = "full suite"]
+fn what_is_still_in_the_box_reaches_a_connected_writer() {
+    let Some(desk) = Desk::new() else { return };
+    let writer = Writer::default();
+    let (sender, briefs) = std::sync::mpsc::channel();
+    let model = ScriptedModel::answering(move |request| {
+        if request.contains("Write only week") {
+            sender.send(request.to_owned()).ok();
+        }
+        writer.reply(request)
+    });
+    model.set_context(32_768);
+    let (window, _) = open_bakery(&desk, &model);
+    let window = &window;
+    add_menu_for_two_posts_a_week(window);
+    window.call("choose_model", &json!({ "url": model.url(), "model": "relayed" }));
+    window.show("#/calendar/plan", "#plan-chat");
+    choose_weeks(window, "2 weeks");
+    by_id(window, "plan-note-text").write(&offer());
+    window.button("Write 2 weeks").click();
+    let brief = briefs.recv_timeout(3 * PATIENCE).unwrap();
+    assert!(brief.contains(&offer()), "{brief}");
+    shows(window, "#plan-note-text:placeholder-shown", 1);
+}
+
+#[test]
+#[ignore = "full suite"]
 fn pasting_leads_from_week_to_week_and_only_the_shown_weeks_are_scheduled() {
     let (Some(desk), model) = (Desk::new(), ScriptedModel::start()) else { return };
     let (window, _) = open_bakery(&desk, &model);
@@ -202,6 +228,7 @@ fn pasting_leads_from_week_to_week_and_only_the_shown_weeks_are_scheduled() {
     input.press("ctrl+v");
     focus_matches(window, "#plan-copy-next");
     is_in_view(window, "#plan-next");
+    is_in_view(window, ".plan-row:nth-child(2)");
     inspect(window, "month-next");
     let first_week = drafts(window).len();
     window.button("Copy the message for week 2 of 2").click();

@@ -273,6 +273,15 @@ fn an_edit_reaches_each_network_or_names_the_one_that_differs() {
     window.find("//article//blockquote[contains(., 'a dark sourdough with caraway')]");
     window.press(&[key::ESCAPE]);
 
+    // another headline changes no caption
+    window.find("//article//footer").click();
+    window.press(&["w"]);
+    by_id(window, "planned-words-headline").rewrite("Dark rye");
+    window.press(&[key::CONTROL, key::ENTER]);
+    window.see_within("Picture changed.", 3 * PATIENCE);
+    assert_eq!(window.call("get_week_schedule", &json!({}))["held"], json!([]));
+    shows(window, ".planned-share", 0);
+
     window.find("//article//footer").click();
     window.press(&[key::ENTER]);
     window.find("//*[@id='calendar-panel']//textarea").rewrite("The rye is taking a break.");

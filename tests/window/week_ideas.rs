@@ -6,6 +6,8 @@ use testkit::until_is;
 
 use crate::assistant::open_bakery;
 use crate::desk::{Desk, PATIENCE, inspect};
+use crate::month::choose_weeks;
+use crate::week_changes::is_in_view;
 use crate::week_plan::{MENU, shows};
 
 fn row(words: &str) -> String {
@@ -47,9 +49,21 @@ fn ideas_are_ticked_dropped_and_answered_beside_the_plan() {
     window.see("“Freezing slices” deleted");
     shows(window, ".open-idea", 2);
 
+    // a wide month shows the column by itself, and its dialog outlasts a narrower window
+    window.find("//*[@id='plan-side-close']").click();
+    window.resize(1440, 900);
+    choose_weeks(window, "4 weeks");
     window.find(&format!("{}//button[.='Answer']", row("Who taught"))).click();
+    window.find("//*[@id='idea-answer']");
+    window.resize(1024, 768);
+    is_in_view(window, "#idea-answer");
     window.find("//*[@id='idea-answer']").write("My aunt taught me, in her farm kitchen.");
     window.find("//*[@id='save-idea-answer']").click();
     window.see("Answer saved as a draft");
+
+    // opened by its button, it covers no day
+    window.find("//*[@id='plan-side-toggle']").click();
     shows(window, ".open-idea", 1);
+    is_in_view(window, "#plan-side-close");
+    is_in_view(window, ".plan-row:nth-child(2) > .plan-day:nth-child(7)");
 }

@@ -114,6 +114,33 @@ fn drafts_that_are_added_below_scheduled_posts_come_into_view() {
 
 #[test]
 #[ignore = "full suite"]
+fn a_post_that_is_not_confirmed_is_named_and_its_time_leads_to_the_editor() {
+    let Some(desk) = Desk::new() else { return };
+    let window = &desk.open_past_welcome();
+    let persona = plan_two_drafts(window);
+    let post = schedule_drafts(window).remove(0);
+    window.call("save_look", &json!({ "persona": persona, "look": "poster" }));
+    window.call("redraw_cards", &json!({ "persona": persona }));
+    let stored = window.call("get_post", &json!({ "post": post }))["post"].take();
+    let mut draft = stored["draft"].clone();
+    draft["days"] = json!({ "from": "2099-01-01" });
+    let edited = window.call("edit_draft", &json!({ "post": post, "read": stored["version"], "draft": draft }));
+
+    window.show("#/calendar/plan", "#plan-confirm");
+    by_id(window, "plan-confirm").click();
+    window.find("//*[@id='plan-refused']//li[button][contains(., '2099')]");
+    shows(window, "#week-plan .notice.bad", 0);
+    inspect(window, "week-not-confirmed");
+    let restored = json!({ "post": post, "read": edited["version"], "draft": stored["draft"] });
+    window.call("edit_draft", &restored);
+    shows(window, "#plan-refused", 0);
+
+    window.find("//article//button[@class='planned-time']").click();
+    window.find("//*[@id='calendar-panel']//*[@id='pick-time']");
+}
+
+#[test]
+#[ignore = "full suite"]
 fn redrawn_posts_stay_in_the_week_and_are_confirmed_together() {
     let Some(desk) = Desk::new() else { return };
     let window = &desk.open_past_welcome();

@@ -165,6 +165,9 @@ pub struct PlannedDraftView {
     /// The model that wrote it. `None` if it started from the source's own words.
     pub model: Option<String>,
     pub edited: bool,
+    /// It was edited, but not in the words of its base text, as when only a card's headline changed.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub edited_outside_text: bool,
     pub kept: bool,
     /// What the checks found in the model's text. Each stays until its words go, or a person confirms them.
     pub problems: Vec<Problem>,
@@ -216,7 +219,7 @@ impl PlannedDraftView {
     /// The networks that an edit may have missed, because they have other words than the base text. While there are any, it is
     /// scheduled with the others only after the user has kept it.
     pub fn missed_by_edit(&self) -> Vec<Network> {
-        let versions = self.versions.iter().filter(|_| self.edited && !self.kept);
+        let versions = self.versions.iter().filter(|_| self.edited && !self.edited_outside_text && !self.kept);
         let missed = versions.filter(|version| !closing::same_words(&version.text, &self.text));
         let mut networks: Vec<Network> = missed.map(|version| version.network).collect();
         networks.sort_unstable();

@@ -47,6 +47,10 @@ pub fn use_acts(panel: &Panel, select: Callback<PostId>, ondiscard: Callback<Pla
                 }
                 open.emit(post);
             }
+            (Act::Reschedule, _) => {
+                open.emit(post);
+                crate::platform::focus_when_drawn("pick-time");
+            }
             (Act::Keep, Some(draft)) => toaster.run_quietly(KeepPlannedDraft { post, kept: !draft.kept }),
             (Act::Discard, Some(draft)) => {
                 toaster.run(DiscardPlannedDrafts { posts: vec![post] }, t.discarded(title(draft)));

@@ -170,11 +170,11 @@ pub fn remarks(done: &WeekImported, drafts: &[&PlannedDraftView], toaster: &Toas
     }
 }
 
-/// Not a warning, since nearly every chat adds a greeting.
-pub fn left_over(done: &WeekImported, texts: &'static Texts) -> Html {
+/// Not a warning, since nearly every chat adds a greeting. Above a grid, it starts as one line.
+pub fn left_over(done: &WeekImported, is_grid: bool, texts: &'static Texts) -> Html {
     html! {
         if !done.left_over.is_empty() {
-            <details id="plan-left-over" class="plan-left-over sm muted" open={starts_unfolded(&done.left_over)}>
+            <details id="plan-left-over" class="plan-left-over sm muted" open={!is_grid && starts_unfolded(&done.left_over)}>
                 <summary>{ texts.week_plan.chat_left_over() }</summary>
                 { for done.left_over.iter().map(|line| html! { <p dir="auto">{ line }</p> }) }
             </details>

@@ -41,6 +41,8 @@ pub enum Act {
     Keep,
     /// Opens the side editor.
     Edit,
+    /// Opens the side editor at its time.
+    Reschedule,
     /// Opens "Ask for a change".
     Ask,
     Discard,
@@ -252,6 +254,7 @@ pub fn Card(props: &Props) -> Html {
     let asks_for_change = props.clients.state(post) == Some(ClientState::ChangesRequested);
     let at = stored.as_ref().and_then(|stored| stored.post.schedule.as_ref()).map_or(draft.at, |schedule| schedule.at);
     let moment = clock.moment(at);
+    let onreschedule = props.may_confirm.then(|| props.act.reform(move |()| (post, Act::Reschedule)));
     let class = classes!(
         "card",
         "planned-post",
@@ -274,7 +277,7 @@ pub fn Card(props: &Props) -> Html {
             ondrop={drop_zone.ondrop}
         >
             <header class="planned-head">
-                <PostTime {post} title={title(draft).to_owned()} {at} {may_edit} />
+                <PostTime {post} title={title(draft).to_owned()} {at} {may_edit} {onreschedule} />
                 if props.may_ask {
                     <Ask {post} disabled={is_busy || !is_ready} onask={changes.ask.reform(move |wish| Request::Post(post, wish))} />
                 } else {

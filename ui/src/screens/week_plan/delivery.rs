@@ -308,7 +308,7 @@ pub fn DeliveryBar(props: &Props) -> Html {
                         if to_go > 0 { <p id="plan-outcome" class="row"><Glyph icon={Icon::Check} />{ outcome }</p> }
                         if let Some(scheduling) = scheduling.undo { <super::undo::UndoLast {scheduling} /> }
                         if has_team && in_review > 0 { <To route={Route::Approvals} class="btn">{ texts.approvals.title() }</To> }
-                        if manual.is_some() { <SaveWeekButton persona={props.persona} {days} /><WeekButton {days} /> }
+                        if manual.is_some() { <SaveWeekButton persona={props.persona} {days} /><WeekButton {days} compact=true /> }
                     } else if props.may_edit {
                         if unanswered > 0 { <p id="plan-unanswered" class="row sm"><Glyph icon={Icon::Eye} />{ texts.week_bar.unanswered(unanswered) }</p> }
                         <Button id="plan-schedule-all" look={Look::Go} keys={Cmd::Own(&SCHEDULE_ALL)} disabled={props.is_writing || !has_ready} busy={scheduling.is_busy} onclick={onschedule}>

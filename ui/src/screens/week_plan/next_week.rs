@@ -82,9 +82,9 @@ pub fn NextSteps(props: &Props) -> Html {
                 <div class="unwritten-head">
                     if is_copied { <span class="step-mark done"><Glyph icon={Icon::Check} /></span> } else { <span class="step-mark now">{ "1" }</span> }
                     <h2 aria-live="polite">{ if is_copied { t.next_copied() } else { t.next_step() } }</h2>
+                    <button type="button" id="plan-new-chat" class="text-link sm" onclick={props.onnew.reform(|_: MouseEvent| ())}>{ t.new_chat() }</button>
                 </div>
                 <Button id={COPY_NEXT} look={if is_copied { Look::Plain } else { Look::Go }} icon={Icon::Copy} title={props.message.clone()} onclick={copy}>{ label.clone() }</Button>
-                <p class="hint"><button type="button" id="plan-new-chat" class="text-link" onclick={props.onnew.reform(|_: MouseEvent| ())}>{ t.new_chat() }</button></p>
             </div>
             { paste_step(&props.answer, is_copied, texts) }
         </section>

@@ -102,6 +102,8 @@ pub struct Props {
     pub is_running: bool,
     /// The steps that write the next week are shown, and take the answer.
     pub has_next_steps: bool,
+    /// The grid shows what a writer has read, so the chips unfold only for what waits.
+    pub is_grid: bool,
 }
 
 /// Its chips unfold above the field while something is new or waits.
@@ -121,11 +123,22 @@ pub fn NotesPanel(props: &Props) -> Html {
     let count = told.notes.len() + told.items.len() + wishes.len();
     let to_send = told.notes.iter().filter(|note| !note.is_read).count() + changes.waiting().count();
     let asked = told.items.iter().filter(|item| item.question.is_some()).count();
-    let imported = props.answer.imported.as_ref().map_or(0, |done| done.items.len());
+    let imported = props.answer.imported.as_ref().filter(|_| !props.is_grid).map_or(0, |done| done.items.len());
     let is_reading = changes.job(None).is_some();
     let is_open = use_state_eq(|| false);
     let on_tiles = if changes.copied.is_some() { 0 } else { failed_on_tiles(&changes) };
-    use_effect_with((to_send - on_tiles + asked, imported, is_reading, changes.copied.clone()), {
+    // while the weeks are written, the grid needs the room, and their writer reads the notes
+    let is_filling = props.is_grid && (props.has_next_steps || (props.is_running && !props.answer.is_busy));
+    use_effect_with(is_filling, {
+        let is_open = is_open.setter();
+        move |is_filling| {
+            if *is_filling {
+                is_open.set(false);
+            }
+        }
+    });
+    let waiting = asked + if is_filling { 0 } else { to_send - on_tiles };
+    use_effect_with((waiting, imported, is_reading, changes.copied.clone()), {
         let is_open = is_open.setter();
         move |(waiting, imported, ..)| {
             if waiting + imported > 0 {

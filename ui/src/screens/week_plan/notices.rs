@@ -1,8 +1,9 @@
 //! What stands above the drafts: progress, a missing account, and drafts that can't be scheduled.
 
+use contract::ApiError;
 use contract::accounts::ListAccounts;
 use contract::week_plan::{PlanRun, PlanStep, PlannedDraftView};
-use contract::week_schedule::{HeldDraft, Hold, WeekReels};
+use contract::week_schedule::{Hold, WeekReels};
 use domain::id::{PersonaId, PostId};
 use ui_state::screens::week_plan::STOP;
 use ui_state::screens::week_plan::calendar::title;
@@ -10,6 +11,7 @@ use yew::prelude::*;
 
 use super::answer::refusal;
 use super::reels::waits_for_answer;
+use super::scheduling::Scheduling;
 use crate::backend::use_query_for;
 use crate::components::{Button, Empty, Icon, Look, Notice, NoticeTone, To};
 use crate::frame::context::Clock;
@@ -56,26 +58,28 @@ pub fn summary(scheduled: usize, in_review: usize, left: usize, texts: &'static 
     sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
 
-/// Explains the drafts that a rule keeps from being scheduled. A tile shows the other reasons itself.
+/// Explains the posts that a rule keeps from being scheduled or confirmed. A tile shows the other reasons itself.
 pub fn refused(
-    held: &[(PlannedDraftView, HeldDraft)],
+    scheduling: &Scheduling,
     reels: &WeekReels,
     onopen: &Callback<PostId>,
     texts: &'static Texts,
     clock: &Clock,
 ) -> Html {
-    let row = |(draft, held): &(PlannedDraftView, HeldDraft)| {
+    let row = |draft: &PlannedDraftView, why: &ApiError| {
         let post = draft.post;
         let day = texts.time.short_day(clock.local(draft.at).date(), clock.today());
         html! {
             <li>
                 <button type="button" class="text-link" onclick={onopen.reform(move |_: MouseEvent| post)}>{ day }{ " · " }<bdi>{ title(draft) }</bdi></button>
-                { ": " }{ refusal(&held.why, texts) }
+                { ": " }{ refusal(why, texts) }
             </li>
         }
     };
-    let unexplained = held.iter().filter(|(draft, held)| held.hold == Hold::Rule && draft.at > clock.now);
-    let rows: Vec<Html> = unexplained.filter(|(draft, _)| !waits_for_answer(draft, reels)).map(row).collect();
+    let unexplained = scheduling.held.iter().filter(|(draft, held)| held.hold == Hold::Rule && draft.at > clock.now);
+    let drafts = unexplained.filter(|(draft, _)| !waits_for_answer(draft, reels));
+    let mut rows: Vec<Html> = drafts.map(|(draft, held)| row(draft, &held.why)).collect();
+    rows.extend(scheduling.refused.iter().map(|(post, why)| row(post, why)));
     html! {
         if !rows.is_empty() {
             <div id="plan-refused"><Notice tone={NoticeTone::Warn}><ul class="plan-left">{ rows.into_iter().collect::<Html>() }</ul></Notice></div>

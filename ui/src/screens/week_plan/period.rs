@@ -55,7 +55,11 @@ pub fn use_period(persona: PersonaId) -> (Period, Callback<(Date, Weeks)>) {
         Period::new(today, weeks, today, has_late_draft).opening_day(&waiting)
     });
     let schedule = use_query(schedule_request(persona, Period::new(from, weeks, today, false))).data;
-    let ends_late = has_late_draft || schedule.iter().flat_map(|schedule| &schedule.scheduled).any(is_late);
+    let ends_late = has_late_draft
+        || schedule.is_some_and(|schedule| {
+            let has_late_slot = schedule.missing.iter().any(|slot| slot.local.date() == moved(today, WEEK_DAYS));
+            has_late_slot || schedule.scheduled.iter().any(is_late)
+        });
     // from now on it stays, whatever becomes of the drafts
     if planned.data.is_some() && !planned.fetching {
         chosen.replace((Some(from), weeks));

@@ -14,8 +14,8 @@ use yew::prelude::*;
 
 use crate::backend::{call, use_query_for};
 use crate::components::{Field, Icon, IconButton, Notice, Select, networks};
-use crate::frame::context::{Toaster, use_frame, use_toaster};
-use crate::i18n::Texts;
+use crate::frame::context::{Toaster, use_toaster};
+use crate::i18n::{Texts, use_texts};
 use crate::screens::networks::choice_options;
 use crate::screens::reels::how_to_get_ffmpeg;
 
@@ -90,25 +90,33 @@ pub struct Props {
 /// The questions stay after their last answer, because an arrow key in a list already gives one.
 #[component]
 pub fn ReelNeeds(props: &Props) -> Html {
-    let (texts, _, toaster) = use_frame();
+    let texts = use_texts();
     let t = texts.reels;
     let questions = &props.reels.questions;
     let was_asked = use_mut_ref(|| false);
     let is_asked = !questions.is_empty() && (*was_asked.borrow() || questions.iter().any(|one| one.answer.is_none()));
     was_asked.replace(is_asked);
+    html! {
+        if is_asked {
+            <div id="reel-questions" class="card">
+                <p><b>{ title(questions, texts) }</b><span class="sm muted">{ t.asked_once() }</span></p>
+                <Fields place="week" persona={props.persona} questions={questions.clone()} />
+            </div>
+        }
+    }
+}
+
+/// One line below the posts, which unfolds how to get ffmpeg.
+#[component]
+pub fn FfmpegHint() -> Html {
+    let toaster = use_toaster();
+    let texts = toaster.texts;
+    let t = texts.reels;
     let dismiss = move |_: MouseEvent| toaster.run_quietly(DismissFfmpegHint {});
     let actions = html! { <IconButton icon={Icon::Cross} label={t.dismiss()} onclick={dismiss} /> };
     html! {
-        <>
-            if is_asked {
-                <div id="reel-questions" class="card">
-                    <p><b>{ title(questions, texts) }</b><span class="sm muted">{ t.asked_once() }</span></p>
-                    <Fields place="week" persona={props.persona} questions={questions.clone()} />
-                </div>
-            }
-            if props.reels.lacks_ffmpeg.is_some() {
-                <div id="plan-reel-hint"><Notice {actions}>{ t.could_be_reel() }{ " " }{ how_to_get_ffmpeg(texts) }</Notice></div>
-            }
-        </>
+        <div id="plan-reel-hint">
+            <Notice {actions}><details><summary>{ t.could_be_reel() }</summary><p>{ how_to_get_ffmpeg(texts) }</p></details></Notice>
+        </div>
     }
 }

@@ -22,7 +22,7 @@ use super::month::Month;
 use super::news::start_message;
 use super::notices::{NoAccount, progress, refused, use_connect};
 use super::period::{self, day_of, days_and_arrows, elsewhere, use_period, weeks_choice};
-use super::reels::ReelNeeds;
+use super::reels::{FfmpegHint, ReelNeeds};
 use super::scheduling::use_scheduling;
 use super::selection::{GRID, Selection, columns, use_selection};
 use super::settings::SettingsMenus;
@@ -281,9 +281,10 @@ pub fn Review(props: &Props) -> Html {
                 if may_edit { <RedrawQuestion {persona} at_once=true /><SuggestedName {persona} /><UnplannedAccounts {persona} /> }
                 if lacks_account && (may_edit || !has_grid) { <NoAccount onconnect={connect} /> }
                 if may_edit && has_grid { <ReelNeeds {persona} reels={reels.clone()} /> }
-                if !is_writing && !lacks_account { { refused(&scheduling.held, &reels, &acts.run.reform(|post| (post, Act::Edit)), texts, &clock) } }
+                if !is_writing && !lacks_account { { refused(&scheduling, &reels, &acts.run.reform(|post| (post, Act::Edit)), texts, &clock) } }
                 if may_edit && !is_writing { <MissedLastLook {persona} checks={checks.clone()} /> }
                 { grid }
+                if may_edit && has_grid && reels.lacks_ffmpeg.is_some() { <FfmpegHint /> }
                 if may_edit { { add.notice.clone() } }
                 if !is_writing { <Unchecked {persona} checks={checks.clone()} may_chat={may_edit && !lacks_account && !writer.is_local_only} /> }
             </div>

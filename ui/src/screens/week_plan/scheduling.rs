@@ -43,6 +43,8 @@ pub struct Scheduling {
     pub in_review: Vec<PostId>,
     /// Those of them that were changed, and go out only after `confirm`.
     pub unconfirmed: Vec<PostId>,
+    /// Those that `confirm` couldn't sign off, until they change.
+    pub refused: Vec<(PlannedDraftView, ApiError)>,
     /// The slots that have no post.
     pub missing: Vec<When>,
     /// Of `ready`, and of the posts that are scheduled in any week. The soonest is first.
@@ -56,21 +58,21 @@ pub struct Scheduling {
     pub confirm: Callback<()>,
 }
 
-/// A post that is refused doesn't hold up the others.
-async fn sign_off(posts: Vec<UnconfirmedPost>, toaster: Toaster) -> Result<(), ApiError> {
+/// A post that is refused doesn't hold up the others. Returns the refused ones.
+async fn sign_off(posts: Vec<UnconfirmedPost>, toaster: Toaster) -> Vec<(UnconfirmedPost, ApiError)> {
     let mut signed = Vec::new();
-    let mut refusal = None;
+    let mut refusals = Vec::new();
     for UnconfirmedPost { post, read } in posts {
         match call(SignOff { post, read }).await {
             Ok(written) => signed.push(written),
-            Err(error) => refusal = Some(error),
+            Err(error) => refusals.push((UnconfirmedPost { post, read }, error)),
         }
     }
     if !signed.is_empty() {
         let undo: Vec<u64> = signed.iter().rev().filter_map(Undoable::undo).collect();
         toaster.done_in_steps(toaster.texts.week_bar.confirmed(signed.len()), &undo);
     }
-    refusal.map_or(Ok(()), Err)
+    refusals
 }
 
 /// `drafts` are the period's, by time. The `unsettled` ones are left out.
@@ -85,6 +87,7 @@ pub fn use_scheduling(
     let query = use_query(schedule_request(persona, period));
     let action = use_action();
     let sent = use_state(|| None::<Rc<Sent>>);
+    let refusals = use_state(Vec::<(UnconfirmedPost, ApiError)>::new);
     let week: Rc<WeekSchedule> = query.data.clone().unwrap_or_default();
     let is_draft = |post: PostId| drafts.iter().any(|draft| draft.post == post);
 
@@ -109,6 +112,11 @@ pub fn use_scheduling(
     let is_scheduled = |post: &PostId| scheduled.iter().any(|one| one.post == *post);
     let in_review = week.in_review.iter().copied().filter(is_scheduled).collect();
     let unconfirmed = week.unconfirmed.iter().map(|one| one.post).filter(is_scheduled).collect();
+    let still_refused = |(one, why): &(UnconfirmedPost, ApiError)| {
+        let view = scheduled.iter().find(|view| view.post == one.post && week.unconfirmed.contains(one))?;
+        Some((view.clone(), why.clone()))
+    };
+    let refused = refusals.iter().filter_map(still_refused).collect();
     let done = sent.as_ref().map(|sent| &sent.done);
     let undo =
         done.filter(|done| done.scheduled.iter().chain(&done.in_review).all(is_scheduled)).and_then(|it| it.undo);
@@ -121,6 +129,7 @@ pub fn use_scheduling(
     let confirm = {
         let action = action.clone();
         let toaster = toaster.clone();
+        let refusals = refusals.setter();
         let is_contradicted = |one: &UnconfirmedPost| {
             week.scheduled.iter().any(|view| view.post == one.post && !view.contradictions.is_empty())
         };
@@ -131,7 +140,12 @@ pub fn use_scheduling(
                 toaster.complain(texts.plan_warnings.not_confirmed(contradicted.len()));
             }
             if !action.is_busy() {
-                action.try_spawn(sign_off(posts.clone(), toaster.clone()));
+                let signing = sign_off(posts.clone(), toaster.clone());
+                let refusals = refusals.clone();
+                action.try_spawn(async move {
+                    refusals.set(signing.await);
+                    Ok(())
+                });
             }
         })
     };
@@ -168,6 +182,7 @@ pub fn use_scheduling(
         scheduled,
         in_review,
         unconfirmed,
+        refused,
         missing,
         needs_sendoff,
         undo,

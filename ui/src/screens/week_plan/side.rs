@@ -1,4 +1,4 @@
-//! The column beside the month: gift days, ideas and photos to take. Where there is no room, it opens over the posts.
+//! The column beside the month: gift days, ideas and photos to take. Where there is no room, a button opens it.
 
 mod shots;
 
@@ -6,7 +6,7 @@ use domain::id::PersonaId;
 use jiff::civil::Date;
 use yew::prelude::*;
 
-use crate::components::{Icon, IconButton};
+use crate::components::{Button, Icon};
 use crate::i18n::use_texts;
 use crate::platform;
 
@@ -22,7 +22,7 @@ pub struct Props {
     pub may_edit: bool,
     /// Puts words into "Tell Sendoff anything", for the owner to finish.
     pub onsay: Callback<String>,
-    /// It stands over the posts.
+    /// The header's button opened it.
     pub is_open: bool,
     pub onclose: Callback<()>,
 }
@@ -45,7 +45,9 @@ pub fn Side(props: &Props) -> Html {
     html! {
         <aside id={SIDE} class={classes!("plan-side", props.is_open.then_some("open"))} tabindex="-1" aria-label={texts.week_bar.side()} {onkeydown}>
             if props.is_open {
-                <IconButton id="plan-side-close" icon={Icon::Cross} label={texts.frame.close()} onclick={close.reform(|_: MouseEvent| ())} />
+                <div class="plan-side-head">
+                    <Button id="plan-side-close" icon={Icon::Cross} onclick={close.reform(|_: MouseEvent| ())}>{ texts.frame.close() }</Button>
+                </div>
             }
             <super::gift_days::NextGiftDay persona={props.persona} onsay={props.onsay.clone()} beside={SIDE} />
             <super::ideas::IdeasPanel persona={props.persona} may_edit={props.may_edit} />

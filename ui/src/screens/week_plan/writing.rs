@@ -14,12 +14,13 @@ use ui_state::screens::week_plan::CHAT;
 use ui_state::screens::week_plan::period::{Period, WEEK_DAYS, Weeks};
 use yew::prelude::*;
 
-use super::answer::{left_over, remarks, use_answer};
+use super::answer::{left_over, refusal, remarks, use_answer};
 use super::calendar::use_planned_drafts;
 use super::chat::{COPY, brief_request};
 use super::days::days_of;
 use super::entry::take_request;
 use super::lessons::Lessons;
+use super::material::{save_typed_news, use_typed_news};
 use super::next_week::{NextSteps, ask_missing, write_bar};
 use super::notes_panel::NotesPanel;
 use super::notices::progress;
@@ -27,7 +28,7 @@ use super::period::day_of;
 use super::stopped::Stopped;
 use super::stuck::QuestionsDialog;
 use super::unwritten::{Unwritten, WRITE, write_hint};
-use crate::backend::{use_action, use_query, use_query_for, use_query_if};
+use crate::backend::{call, use_action, use_query, use_query_for, use_query_if};
 use crate::components::{Button, Dialog, Icon, Look, MenuItem, Notice, Skeleton};
 use crate::frame::context::{Bound, use_clock, use_commands, use_frame};
 use crate::platform;
@@ -150,6 +151,7 @@ pub fn use_writing(
     let has_account = use_query_for(Some(persona), ListAccounts {}).data.map(|accounts| !accounts.is_empty());
     let is_local_only = writer.is_local_only;
     let planning = use_action();
+    let typed = use_typed_news(persona);
     let shortfall = use_state_eq(|| None::<Shortfall>);
     let short_context = use_state_eq(|| None::<ShortContext>);
     let added = use_state_eq(|| None::<PostId>);
@@ -202,13 +204,25 @@ pub fn use_writing(
         let added = added.setter();
         let short_context = short_context.setter();
         let imported = answer.imported.setter();
+        let toaster = toaster.clone();
         Callback::from(move |command: DraftWeek| {
+            if planning.is_busy() {
+                return;
+            }
+            let typed = typed.clone();
+            let toaster = toaster.clone();
             let imported = imported.clone();
             let short_context = short_context.clone();
             let added = added.clone();
             let shortfall = shortfall.clone();
             let write_only = command.write_only;
-            planning.run(DraftWeek { persona: Some(persona), ..command }, move |drafted| {
+            planning.try_spawn(async move {
+                // new posts are written with what is still in the box
+                if !write_only && let Err(error) = save_typed_news(&typed).await {
+                    toaster.complain(refusal(&error, texts));
+                    return Ok(());
+                }
+                let drafted = call(DraftWeek { persona: Some(persona), ..command }).await?;
                 short_context.set(drafted.short_context);
                 if !write_only {
                     shortfall.set(drafted.shortfall);
@@ -222,6 +236,7 @@ pub fn use_writing(
                         ..WeekImported::default()
                     }));
                 }
+                Ok(())
             });
         })
     };
@@ -385,7 +400,7 @@ pub fn use_writing(
     let reports = html! {
         <>
             { stopped.unwrap_or_default() }
-            if let Some(done) = imported { { remarks(done, &all, &toaster) }{ left_over(done, texts) } }
+            if let Some(done) = imported { { remarks(done, &all, &toaster) }{ left_over(done, period.is_grid(), texts) } }
         </>
     };
     let is_idle = may_edit && !is_running;
@@ -419,7 +434,7 @@ pub fn use_writing(
             if let Some((next, message)) = next.clone() {
                 <NextSteps {next} {message} answer={answer.clone()} onnew={open_chat.reform(|()| Some(ChatInstead::ForMissing))} />
             }
-            <NotesPanel {persona} {told} answer={answer.clone()} {is_running} has_next_steps={next.is_some()} />
+            <NotesPanel {persona} {told} answer={answer.clone()} {is_running} has_next_steps={next.is_some()} is_grid={period.is_grid()} />
         }
     };
     let bar = html! {

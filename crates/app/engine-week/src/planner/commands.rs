@@ -54,6 +54,7 @@ pub(super) async fn views(engine: &Engine, entries: &[Entry]) -> Result<Vec<Plan
         networks.sort_unstable();
         networks.dedup();
         let doubts = Doubts::of(engine, entry, &texts).await?;
+        let edited_outside_text = edited && domain::text::closing::same_words(&text, &proposal.text);
         views.push(PlannedDraftView {
             post: entry.post.id,
             persona: entry.persona,
@@ -70,6 +71,7 @@ pub(super) async fn views(engine: &Engine, entries: &[Entry]) -> Result<Vec<Plan
             versions,
             model: Some(proposal.model.clone()).filter(|model| !model.is_empty()),
             edited,
+            edited_outside_text,
             kept: entry.planned.kept,
             problems: doubts.problems(),
             contradictions: doubts.contradictions(),

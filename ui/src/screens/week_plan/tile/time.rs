@@ -22,6 +22,8 @@ pub struct Props {
     pub title: AttrValue,
     pub at: Timestamp,
     pub may_edit: bool,
+    /// Opens the editor for a scheduled post, because its new time is a sign-off.
+    pub onreschedule: Option<Callback<()>>,
 }
 
 #[component]
@@ -35,6 +37,10 @@ pub fn PostTime(props: &Props) -> Html {
     let label = texts.post_tile.change_time(&format!("{day} {time}"));
     let shown =
         html! { <time datetime={props.at.to_string()}><b>{ day }</b>{ " " }<span class="muted">{ time }</span></time> };
+    if let Some(onreschedule) = &props.onreschedule {
+        let onclick = onreschedule.reform(|_: MouseEvent| ());
+        return html! { <button type="button" class="planned-time" title={label.clone()} aria-label={label} {onclick}>{ shown }</button> };
+    }
     if !props.may_edit {
         return html! { <span class="planned-time" title={clock.full(props.at)}>{ shown }</span> };
     }

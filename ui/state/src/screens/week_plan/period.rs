@@ -44,7 +44,7 @@ pub struct Period {
 }
 
 impl Period {
-    /// One week from now ends on today's weekday. It has that day only if it `ends_late`, with a post there.
+    /// One week from now ends on today's weekday. It has that day only if it `ends_late`, with a post or a free slot there.
     pub fn new(from: Date, weeks: Weeks, today: Date, ends_late: bool) -> Self {
         let first = from.clamp(today, moved(today, AHEAD_DAYS_MAX));
         let is_current = first == today;
