@@ -192,3 +192,39 @@ fn a_colleague_continues_the_month_on_another_computer() {
     ada.settles();
     assert_eq!((titles(&ada).len(), titles(&ada)), (6, titles(&ben)));
 }
+
+#[test]
+fn a_correction_replaces_its_post_and_a_renewed_message_still_asks_for_it() {
+    let scene = Scene::bare();
+    let persona = with_topics(&scene.laptop);
+    let brief = scene.ask("get_week_brief", month());
+    let posts = posts(&brief);
+    let mut faulty = posts.clone();
+    faulty[0]["text"] = json!("Our baguette costs £9.");
+    let first = paste(&scene.laptop, &persona, &answer(&brief["text"], &faulty[..3]));
+    ada::import(&scene.laptop, "IMG.png", &picture::png(400, 300, 1)).unwrap();
+    let renewed = scene.ask("get_week_brief", json!({ "follow_up": first["follow_up"] }));
+    let text = renewed["text"].as_str().unwrap();
+    assert!(text.starts_with("Now write") && text.contains("£9") && text.contains("photos that are free"), "{text}");
+    paste(&scene.laptop, &persona, &answer(&renewed["text"], &[&posts[..1], &posts[3..6]].concat()));
+    assert_eq!(titles(&scene.laptop), TOPICS.map(|(title, _)| title)[..6]);
+    assert_eq!(scene.fault("get_week_brief", json!({ "follow_up": "Hello" })), "bad_request");
+}
+
+#[test]
+fn a_later_week_offers_only_photos_of_the_first_sheet() {
+    let scene = Scene::bare();
+    let persona = with_topics(&scene.laptop);
+    for seed in 1..30 {
+        ada::import(&scene.laptop, "IMG.png", &picture::png(400, 300, seed)).unwrap();
+    }
+    let brief = scene.ask("get_week_brief", month());
+    let mut posts = posts(&brief);
+    for (post, photo) in posts.iter_mut().zip(list(&brief["photos"])) {
+        post["photo"] = photo[0].clone();
+    }
+    let first = paste(&scene.laptop, &persona, &answer(&brief["text"], &posts[..3]));
+    let second = scene.ask("get_week_brief", json!({ "follow_up": first["follow_up"] }));
+    assert!(list(&second["photos"]).len() >= 21, "{second}");
+    assert!(list(&second["photos"]).iter().all(|photo| list(&brief["photos"]).contains(photo)), "{second}");
+}

@@ -151,3 +151,47 @@ fn a_gift_day_is_suggested_until_it_is_dismissed_or_planned_for() {
     ask(&laptop, "add_note", json!({ "text": format!("For {}: heart biscuits", days[0]["name"].as_str().unwrap()) }));
     assert_eq!(suggested(), json!([]));
 }
+
+#[test]
+fn an_offer_with_an_open_question_keeps_its_parts_slots() {
+    let laptop = bakery(&["x"]);
+    let asked = Asked::new(&laptop, PIE);
+    let item = json!({
+        "note": asked.label, "words": PIE, "kind": "offer", "from": "2027-01-12", "until": "2027-01-24", "ask": "From which day?",
+    });
+    paste(&laptop, &json!({ "items": [item], "posts": [] }));
+    let brief = ask(&laptop, "get_week_brief", json!({ "from": "2027-01-11" }));
+    assert!(brief["text"].as_str().unwrap().contains(", part `"), "{brief}");
+}
+
+#[test]
+fn a_closure_marks_its_slot_and_its_announcement_may_name_the_day_before() {
+    let laptop = bakery(&["x"]);
+    let words = "we are closed on Friday 8 January";
+    let asked = Asked::new(&laptop, words);
+    let day = "2027-01-08";
+    let item =
+        json!({ "note": asked.label, "words": words, "kind": "closure", "from": day, "until": day, "closed": [day] });
+    let text = "We are closed on Friday 8 January. Fetch your loaf by Thursday.";
+    let post = json!({ "slot": "2027-01-06 09:00", "part": "announce", "format": "reminder", "text": text, "support": [words] });
+    assert_eq!(paste(&laptop, &json!({ "items": [item], "posts": [post] }))["doubtful"], json!([]));
+    let brief = ask(&laptop, "get_week_brief", json!({}));
+    assert!(brief["text"].as_str().unwrap().contains("(Friday; closed that day"), "{brief}");
+}
+
+#[test]
+fn an_offers_card_may_name_its_last_day() {
+    let laptop = bakery(&["x"]);
+    let words = "20% off sofa cushion foam replacement feb 16 to march 2";
+    let asked = Asked::new(&laptop, words);
+    let item =
+        json!({ "note": asked.label, "words": words, "kind": "offer", "from": "2027-02-16", "until": "2027-03-02" });
+    let post = json!({
+        "slot": "2027-01-06 09:00",
+        "text": "20% off sofa cushion foam replacement through March 2",
+        "support": [words, "from Tuesday, 16 February 2027 to Tuesday, 2 March 2027"],
+    });
+    paste(&laptop, &json!({ "items": [item], "posts": [post] }));
+    let problems = Value::from_iter(drafts(&laptop).iter().map(|draft| draft["problems"].clone()));
+    assert!(!problems.to_string().contains("changed"), "{problems}");
+}

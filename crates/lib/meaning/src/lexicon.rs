@@ -240,7 +240,26 @@ impl Lexicon {
             let ends = self.suffixes.iter().filter(|(end, _)| first.word.ends_with(end) && first.word != *end);
             terms.splice(..0, starts.chain(ends).map(|(_, term)| *term));
         }
-        if terms.is_empty() { self.declined(&first.word) } else { terms }
+        if terms.is_empty() {
+            terms = self.declined(&first.word);
+        }
+        if terms.is_empty() && rest.first().is_some_and(|next| next.shape == Shape::Digits) {
+            terms.extend(self.misspelled_day(&first.word));
+        }
+        terms
+    }
+
+    /// The weekday in "Saturaday 9–2". Only a long word with a slip in its middle can be nothing else.
+    fn misspelled_day(&self, word: &str) -> Option<Term> {
+        const LETTERS_MIN: usize = 8;
+        if word.chars().count() < LETTERS_MIN {
+            return None;
+        }
+        let ends = |word: &str| (word.chars().next(), word.chars().next_back());
+        let near = self.phrases.iter().filter(|(known, _)| ends(known) == ends(word));
+        let near = near.filter(|(known, _)| strsim::osa_distance(known, word) == 1);
+        let terms = near.flat_map(|(_, terms)| terms).map(|(_, term)| *term);
+        terms.filter(|term| term.class == Class::Weekdays && term.length == 1).min_by_key(|term| term.key)
     }
 }
 

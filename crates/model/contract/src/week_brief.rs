@@ -35,6 +35,10 @@ pub struct GetWeekBrief {
     /// Asks only for the posts that are missing: a slot whose draft a writer wrote doesn't count as free.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub missing_only: bool,
+    /// The `follow_up` of an import that has `next`. The reply's `text` is then that message for the same chat, with the slots,
+    /// photos and ideas as they are now. `from` and `weeks` are ignored.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub follow_up: Option<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]

@@ -1,12 +1,16 @@
 //! How several weeks go on: the button that writes them, the missing posts, and the next message for a chat.
 
-use contract::week_brief::NextWeek;
+use contract::week_brief::{GetWeekBrief, NextWeek};
+use domain::id::PersonaId;
+use futures::channel::oneshot;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::answer::{Answer, FIELD};
 use super::chat::paste_step;
+use super::late_copy::copy_when_ready;
 use super::unwritten::WRITE;
+use crate::backend::call;
 use crate::components::{Button, Glyph, Icon, Look, Notice};
 use crate::frame::context::use_frame;
 use crate::i18n::Texts;
@@ -38,8 +42,23 @@ pub fn ask_missing(count: usize, onask: &Callback<()>, texts: &'static Texts) ->
     html! { <Notice {actions}>{ texts.month_plan.missing(count) }</Notice> }
 }
 
+/// Copies the message with the ideas and slots as they are now, or else as it is. Returns whether the clipboard took it.
+async fn copy_renewed(persona: PersonaId, message: String) -> bool {
+    let (sender, receiver) = oneshot::channel();
+    let fetch = async move {
+        let request =
+            GetWeekBrief { persona: Some(persona), follow_up: Some(message.clone()), ..GetWeekBrief::default() };
+        let text = call(request).await.map_or(message, |brief| brief.text);
+        sender.send(text.clone()).ok();
+        text
+    };
+    let (promised, text) = futures::future::join(copy_when_ready(receiver), fetch).await;
+    promised.is_ok() || platform::copy(&text).await.is_ok()
+}
+
 #[derive(Properties, PartialEq)]
 pub struct Props {
+    pub persona: PersonaId,
     pub next: NextWeek,
     pub message: AttrValue,
     pub answer: Answer,
@@ -61,13 +80,14 @@ pub fn NextSteps(props: &Props) -> Html {
     });
     let copy = {
         let message = props.message.clone();
+        let persona = props.persona;
         let copied = copied.setter();
         move |_: MouseEvent| {
             let message = message.clone();
             let copied = copied.clone();
             let toaster = toaster.clone();
             spawn_local(async move {
-                if platform::copy(&message).await.is_err() {
+                if !copy_renewed(persona, message.to_string()).await {
                     return toaster.complain(texts.accounts.copy_failed());
                 }
                 copied.set(Some(message));

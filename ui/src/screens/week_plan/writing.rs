@@ -432,7 +432,7 @@ pub fn use_writing(
     let below = html! {
         if may_plan {
             if let Some((next, message)) = next.clone() {
-                <NextSteps {next} {message} answer={answer.clone()} onnew={open_chat.reform(|()| Some(ChatInstead::ForMissing))} />
+                <NextSteps {persona} {next} {message} answer={answer.clone()} onnew={open_chat.reform(|()| Some(ChatInstead::ForMissing))} />
             }
             <NotesPanel {persona} {told} answer={answer.clone()} {is_running} has_next_steps={next.is_some()} is_grid={period.is_grid()} />
         }

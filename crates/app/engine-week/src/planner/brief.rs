@@ -20,6 +20,7 @@ use engine_assistant::ai::{bad_request, told, voice, writer};
 use engine_assistant::facts::news::{CurrentNews, business_name};
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
+use engine_core::errors::bad_field;
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 
@@ -46,9 +47,14 @@ async fn get_week_brief(call: &Call, command: GetWeekBrief) -> Result<WeekBrief,
     if is_local_only(engine, Some(persona)).await? {
         return Err(ModelFault::LocalOnly.into());
     }
-    let period = match command.piece {
-        Some(_) => Period::new(engine, None, None)?,
-        None => Period::new(engine, command.from, command.weeks)?,
+    let no_slots = || bad_request(engine.texts().week_plan.brief_no_slots());
+    let not_a_request = || bad_field("follow_up", "Give the `follow_up` of an import that has `next`.");
+    let renewed = command.follow_up.as_deref().map(|text| span::read_request(text).ok_or_else(not_a_request));
+    let renewed = renewed.transpose()?;
+    let period = match (command.piece, renewed) {
+        (Some(_), _) => Period::new(engine, None, None)?,
+        (None, Some((span, _))) => Period::rest_of(engine, span).ok_or_else(no_slots)?,
+        (None, None) => Period::new(engine, command.from, command.weeks)?,
     };
     let mut planner = Planner::new(call, Some(persona), &command.accounts, period.days.start).await?;
     if let Some(piece) = command.piece {
@@ -65,8 +71,9 @@ async fn get_week_brief(call: &Call, command: GetWeekBrief) -> Result<WeekBrief,
     };
     let batch = period.batch(engine, places, if command.short { SHORT_SLOTS_MAX } else { SLOTS_MAX });
     // notes are read even if the week is full
-    if batch.places.is_empty() && (command.piece.is_some() || unread_notes(engine, persona).await?.is_empty()) {
-        return Err(bad_request(engine.texts().week_plan.brief_no_slots()));
+    let reads_notes = command.piece.is_none() && renewed.is_none();
+    if batch.places.is_empty() && (!reads_notes || unread_notes(engine, persona).await?.is_empty()) {
+        return Err(no_slots());
     }
     let mut week = planner.week_for(&batch, candidates).await?;
     if command.short {
@@ -78,7 +85,10 @@ async fn get_week_brief(call: &Call, command: GetWeekBrief) -> Result<WeekBrief,
     let mut brief = WeekBrief::default();
     brief.slots = batch.places.into_iter().chain(batch.later).map(|place| place.slot.when).collect();
     brief.photos = numbers(&week);
-    brief.text = blocking(move || week.brief()).await?;
+    brief.text = match renewed {
+        Some((_, corrections)) => week.next_request(corrections),
+        None => blocking(move || week.brief()).await?,
+    };
     if command.contact_sheet {
         brief.contact_sheet = engine_cards::contact_sheet(call, brief.photos.clone()).await?;
     }
@@ -94,6 +104,7 @@ pub(super) struct Gathered {
     pub week: Week,
     offered: Vec<Photo>,
     resting: Vec<Photo>,
+    library: photos::Library,
 }
 
 impl Gathered {
@@ -148,6 +159,10 @@ impl Planner {
         let mut gathered = self.week(&[batch.places.as_slice(), &batch.later].concat(), candidates).await?;
         if let Some((span, last)) = batch.period.span.zip(batch.places.last()) {
             span::ask_for(&mut gathered.week, span, last.slot.when.local);
+            let Gathered { week, offered, resting, library } = &mut gathered;
+            *offered = photos::for_weeks(&self.call.engine, library, &week.photos, &self.history, span.first).await?;
+            resting.retain(|photo| offered.iter().any(|one| one.media == photo.media));
+            offered.retain(|photo| photo.free_from.is_none());
         }
         Ok(gathered.for_writer())
     }
@@ -224,6 +239,14 @@ impl Planner {
         week.used = used.map(|entry| entry.proposal.topic.clone()).collect();
         let posts = voice::posts_of(engine, persona).await?;
         week.published = posts.into_iter().filter(|post| post.published).map(|post| post.text).collect();
+        // the writer remembers nothing of an earlier month, and would find the same openings again
+        let is_told = |entry: &&Entry| {
+            let is_written = !entry.proposal.model.is_empty() && entry.proposal.topic.subject().is_none();
+            is_written && !entry.is_open() && !entry.post.deleted && entry.time.at >= plus(self.around, -3 * REST_S)
+        };
+        let told = self.history.iter().rev().filter(is_told).map(|entry| entry.post.draft.base.words());
+        let unlisted = Vec::from_iter(told.filter(|text| !week.published.contains(text)));
+        week.published.splice(0..0, unlisted);
         week.stock = self.stock(places).await?;
         week.formats = self.decisions().await?;
         feedback::show(&mut week, self.feedback().await?);
@@ -235,7 +258,7 @@ impl Planner {
         let set_aside = crate::photo_groups::set_aside(&self.call).await?;
         let offered = photos::offered(&usable, &week.photos, &set_aside);
         let resting = photos::resting(&usable, &week.photos, &set_aside);
-        Ok(Gathered { week, offered, resting })
+        Ok(Gathered { week, offered, resting, library: photos::Library { usable, set_aside } })
     }
 
     /// The facts and the news, then the ideas and whatever else the rules would consider, and the holidays from `first` on.

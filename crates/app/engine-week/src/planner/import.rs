@@ -1,8 +1,8 @@
 //! `import_week_plan`: takes an answer through the five [`steps`], and says what to ask its writer next.
 
-use assistant::week::follow_up;
 use assistant::week::form::SHORT_SLOTS_MAX;
 use assistant::week::span::Span;
+use assistant::week::{corrections, follow_up};
 use contract::ApiError;
 use contract::week_brief::{ImportWeekPlan, NextWeek, WeekImported};
 use domain::id::{AccountId, PersonaId};
@@ -152,7 +152,7 @@ async fn ask_for_next(
     let Some(Span { first, weeks, week }) = batch.period.span.filter(|_| !batch.places.is_empty()) else {
         return Ok(());
     };
-    result.follow_up = Some(planner.week_for(&batch, candidates).await?.next_request(returned));
+    result.follow_up = Some(planner.week_for(&batch, candidates).await?.next_request(&corrections(returned)));
     result.missing = Some(batch.places.len());
     result.next = Some(NextWeek { from: first, weeks, week, missing: batch.count() });
     Ok(())

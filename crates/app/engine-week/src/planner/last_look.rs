@@ -1,7 +1,7 @@
 //! Has a chat or the connected model take a last look at the finished drafts, and applies its fixes.
 
 use assistant::week::Source;
-use assistant::week::last_look::{Finished, LastLook};
+use assistant::week::last_look::{Finished, LastLook, SHOWN_MAX};
 use contract::ApiError;
 use contract::models::ModelFault;
 use contract::plan_warnings::{
@@ -28,8 +28,6 @@ use super::{Planner, brief, persona_of, photos};
 
 /// Tokens of the answer about one draft, with room to spare.
 const DRAFT_TOKENS: u32 = 350;
-/// Of one request. Its sheet has no room for more first pictures.
-const DRAFTS_MAX: usize = 20;
 
 #[handler]
 async fn get_second_reading(call: &Call, command: GetSecondReading) -> Result<Option<String>, ApiError> {
@@ -102,18 +100,25 @@ pub(super) async fn ask(call: &Call, persona: PersonaId, model: &Model) -> Resul
 
 /// How many requests the unread drafts take.
 pub(super) async fn rounds(engine: &Engine, persona: PersonaId) -> Result<usize, ApiError> {
-    let entries = stored::listed(engine, Some(persona)).await?;
-    Ok(entries.iter().filter(|entry| entry.is_unread()).count().div_ceil(DRAFTS_MAX))
+    Ok(unread(engine, persona).await?.len())
+}
+
+/// The unread drafts, in as many groups as it takes for each sheet to show every slide.
+async fn unread(engine: &Engine, persona: PersonaId) -> Result<Vec<Vec<Entry>>, ApiError> {
+    let tiles = |entry: &Entry| entry.pictures().len().max(1);
+    let mut groups: Vec<Vec<Entry>> = Vec::new();
+    for entry in stored::listed(engine, Some(persona)).await?.into_iter().filter(Entry::is_unread) {
+        match groups.last_mut().filter(|group| group.iter().chain([&entry]).map(tiles).sum::<usize>() <= SHOWN_MAX) {
+            Some(group) => group.push(entry),
+            None => groups.push(vec![entry]),
+        }
+    }
+    Ok(groups)
 }
 
 /// `None` if every written draft has had a last look.
 async fn at_unread(call: &Call, persona: PersonaId) -> Result<Option<LastLook>, ApiError> {
-    let mut entries = stored::listed(&call.engine, Some(persona)).await?;
-    entries.retain(Entry::is_unread);
-    entries.truncate(DRAFTS_MAX);
-    if entries.is_empty() {
-        return Ok(None);
-    }
+    let Some(entries) = unread(&call.engine, persona).await?.into_iter().next() else { return Ok(None) };
     at(call, persona, &entries).await.map(Some)
 }
 
@@ -130,7 +135,11 @@ async fn at(call: &Call, persona: PersonaId, entries: &[Entry]) -> Result<LastLo
     let drafts = entries.iter().map(finished).collect();
 
     let planner = Planner::new(call, Some(persona), &[], engine.now()).await?;
-    let in_use = photos::in_use(&planner.posts, &planner.history, planner.around, &[]);
+    let mut in_use = photos::in_use(&planner.posts, &planner.history, planner.around, &[]);
+    // the plan may reach further than a photo rests
+    for entry in planner.history.iter().filter(|entry| !entry.post.deleted && entry.time.at >= planner.around) {
+        in_use.extend(entry.post.draft.images().into_iter().map(|file| (file, entry.time.at)));
+    }
     let usable = photos::usable(call, &planner.website, in_use).await?;
     let set_aside = crate::photo_groups::set_aside(call).await?;
     let spare = photos::offered(&usable, &photos::numbered(&usable), &set_aside);

@@ -17,8 +17,8 @@ use engine_core::dispatch::Call;
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use engine_media::library::notes::described;
-use jiff::Timestamp;
 use jiff::civil::Date;
+use jiff::{Timestamp, ToSpan as _};
 
 use super::slots::Place;
 use super::stored::Entry;
@@ -105,6 +105,12 @@ pub(super) struct Usable {
     free_from: Option<Date>,
     /// The owner took it for a later post in the past weeks, because the plan asked for it.
     was_asked_for: bool,
+}
+
+/// What a writer's photos are chosen from.
+pub(super) struct Library {
+    pub usable: Vec<Usable>,
+    pub set_aside: BTreeSet<MediaId>,
 }
 
 impl Usable {
@@ -221,11 +227,38 @@ pub(super) fn resting(usable: &[Usable], numbered: &[Photo], set_aside: &BTreeSe
 /// Those of the `numbered` photos that a writer is offered: those that the plan asked for, the owner's undescribed ones, and then
 /// one from each page in turn. The owner's other photos count as one more page.
 pub(super) fn offered(usable: &[Usable], numbered: &[Photo], set_aside: &BTreeSet<MediaId>) -> Vec<Photo> {
+    one_sheet(suitable(usable, numbered, set_aside).filter(|(one, _)| one.free_from.is_none()))
+}
+
+/// The photos for all weeks of the plan that begins on `first`, including those that rest. A chat sees only its first week's sheet,
+/// so the plan's own drafts must not change the choice.
+#[boxed::boxed]
+pub(super) async fn for_weeks(
+    engine: &Engine,
+    library: &Library,
+    numbered: &[Photo],
+    history: &[Entry],
+    first: Date,
+) -> Result<Vec<Photo>, ApiError> {
+    let earlier = first.saturating_sub(56.days())..first;
+    let mut shown = InUse::new();
+    for entry in history.iter().filter(|entry| !entry.post.deleted && earlier.contains(&entry.time.local.date())) {
+        for file in entry.post.draft.images() {
+            note_use(&mut shown, file, entry.time.at);
+        }
+    }
+    let shown = with_originals(engine, shown).await?;
+    let mut all = Vec::from_iter(suitable(&library.usable, numbered, &library.set_aside));
+    all.sort_by_key(|(one, _)| (shown.get(&one.file.id).copied(), std::cmp::Reverse(one.file.created_at), one.file.id));
+    Ok(one_sheet(all.into_iter()))
+}
+
+fn one_sheet<'a>(photos: impl Iterator<Item = (&'a Usable, &'a Photo)>) -> Vec<Photo> {
     let mut asked_for = Vec::new();
     let mut first = Vec::new();
     let mut in_turn = Vec::new();
     let mut turns: BTreeMap<&str, usize> = BTreeMap::new();
-    for (one, photo) in suitable(usable, numbered, set_aside).filter(|(one, _)| one.free_from.is_none()) {
+    for (one, photo) in photos {
         if one.was_asked_for && asked_for.len() < OFFERED_MAX - UNDESCRIBED_FIRST {
             asked_for.push(photo);
         } else if one.is_undescribed() && first.len() < UNDESCRIBED_FIRST {

@@ -151,7 +151,10 @@ impl Reading {
         let text = format!("{}{}", self.news.text, self.spelled_days());
         let source = Text { title, text, link: String::new() };
         let topic = Topic { source, item: Some(fact), ..Topic::default() };
-        Source::news(topic, self.item().written, self.start(), self.item().days.until)
+        let item = self.item();
+        let mut source = Source::news(topic, item.written, self.start(), item.days.until);
+        source.closure = (item.kind == Kind::Closure && item.question.is_none()).then(|| Box::new(item.clone()));
+        source
     }
 
     /// One line for each thing that is known of its days. The week that news without a day holds is none of them.

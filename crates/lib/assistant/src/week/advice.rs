@@ -27,6 +27,14 @@ fn sentence_at(text: &str, at: usize) -> Option<Span> {
     meaning::sentences(text).into_iter().find(|sentence| sentence.contains(&at))
 }
 
+/// The words that only a space separates from `span`, in lowercase.
+fn neighbours(text: &str, span: &Span) -> [Option<String>; 2] {
+    let is_break = |letter: char| !letter.is_alphabetic();
+    let before = text.get(..span.start).and_then(|text| text.strip_suffix(' ')?.rsplit(is_break).next());
+    let after = text.get(span.end..).and_then(|text| text.strip_prefix(' ')?.split(is_break).next());
+    [before, after].map(|word| word.filter(|word| !word.is_empty()).map(str::to_lowercase))
+}
+
 impl Week {
     /// Whether a post is checked as general advice. Its writer's word isn't enough.
     pub(super) fn is_advice(&self, post: &Post) -> bool {
@@ -56,6 +64,20 @@ impl Week {
         };
         meaning::values(text, language).iter().any(|fact| fact.span == *span && is_common(fact))
             && text.get(sentence).is_some_and(|words| !self.speaks_of_business(words, language))
+    }
+
+    /// Whether the name at `span` does more than set a scene: its sentence is about the business, or it stands beside the same word
+    /// as a name of the `quotations`.
+    pub(super) fn is_claimed_name(&self, text: &str, span: &Span, quotations: &str, language: Option<&str>) -> bool {
+        let ours = neighbours(text, span);
+        let is_capitalised =
+            |at: &Span| quotations.get(at.clone()).is_some_and(|word| word.starts_with(char::is_uppercase));
+        let mut names = tokens(quotations).map(|(at, _)| at).filter(is_capitalised);
+        let shares_place = |at: Span| {
+            neighbours(quotations, &at).iter().zip(&ours).any(|(theirs, ours)| ours.is_some() && ours == theirs)
+        };
+        let sentence = sentence_at(text, span.start).and_then(|sentence| text.get(sentence));
+        sentence.is_none_or(|words| self.speaks_of_business(words, language)) || names.any(shares_place)
     }
 
     /// The first sentence that needs a quotation even in general advice: it speaks of the business, or names another weekday than

@@ -188,6 +188,11 @@ impl Post {
         self.more_photos.as_deref().unwrap_or_default()
     }
 
+    /// The numbers of all that it shows.
+    pub(super) fn photos(&self) -> impl Iterator<Item = u32> {
+        self.photo.iter().chain(self.more_photos()).chain(self.slide_photos.iter().flatten()).copied()
+    }
+
     /// Each text that readers will see.
     pub(super) fn texts(&self) -> impl Iterator<Item = &str> {
         let slides = self.slides.iter().flat_map(|(headline, text)| [headline, text]);

@@ -21,6 +21,8 @@ pub(super) const HEADING: &str = "# Brief for a week of social media posts";
 /// One long piece is worth reading to its end.
 const PIECE_BUDGET: usize = 54_000;
 const CAPTION_MAX: usize = 160;
+/// Characters of an earlier post. A month's openings fit into their list.
+const OPENING_MAX: usize = 80;
 /// Characters of the line above the voice's examples, and of the breaks between them.
 const EXAMPLES_FRAME: usize = 100;
 const INSTRUCTIONS_HEADING: &str = "The owner's instructions";
@@ -163,7 +165,9 @@ impl Week {
             let photos =
                 if one.has_photos { "; it has its photos, so give no photo, card, slides or poll" } else { "" };
             let part = one.part.map(|part| self.part_of_slot(part)).unwrap_or_default();
-            format!("{} ({}{about}{part}{photos})", slot(one.local), one.local.strftime("%A"))
+            let is_closed = self.sources.iter().any(|source| source.closes(one.local.date()));
+            let closed = if is_closed { "; closed that day, so invite nobody for today" } else { "" };
+            format!("{} ({}{about}{part}{closed}{photos})", slot(one.local), one.local.strftime("%A"))
         }))
     }
 
@@ -180,13 +184,14 @@ impl Week {
     pub(super) fn rules(&self) -> String {
         let has_state = |source: &Source| PageState::of(&source.topic.source.text) != PageState::default();
         let two_languages = self.two_languages_rule();
+        let parts = self.parts_rule();
         let rules = [
             Some(wording::RULES),
             two_languages.as_deref(),
             self.sources.iter().any(has_state).then_some(wording::STATE_RULE),
             (!self.posted.is_empty()).then_some(wording::REPEAT_RULE),
             self.own_rule(),
-            self.parts_rule(),
+            parts.as_deref(),
             self.is_piece.then_some(wording::PIECE_RULE),
         ];
         rules.into_iter().flatten().collect::<Vec<_>>().join("\n")
@@ -225,7 +230,7 @@ impl Week {
                 None => title,
             }
         });
-        let posts = self.published.iter().map(|post| shortened(post, 140));
+        let posts = self.published.iter().map(|post| shortened(post, OPENING_MAX));
         fenced_list("Topics and posts", first_lines(topics, share).chain(first_lines(posts, share)), room)
     }
 
@@ -295,7 +300,7 @@ fn failures(failed: &[(DateTime, Vec<String>)]) -> impl Iterator<Item = String> 
 }
 
 /// Empty if no post has `failed`.
-pub(super) fn corrections(failed: &[(DateTime, Vec<String>)]) -> String {
+pub fn corrections(failed: &[(DateTime, Vec<String>)]) -> String {
     if failed.is_empty() { String::new() } else { format!("{}\n\n{CORRECTION_RULE}", list(failures(failed))) }
 }
 

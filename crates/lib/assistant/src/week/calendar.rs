@@ -20,6 +20,7 @@ pub(super) struct Calendar<'a> {
     day: Date,
     /// The first and last days that its quotations and their source name.
     quoted: Vec<Date>,
+    source: Option<&'a Source>,
     /// The weekdays that they name. Bit 0 is Monday.
     weekdays: u8,
 }
@@ -43,8 +44,8 @@ fn is_beside(text: &str, first: &Fact, second: &Fact) -> bool {
 }
 
 impl<'a> Calendar<'a> {
-    pub(super) fn new(quotations: &str, source: Option<&Source>, language: Option<&'a str>, day: Date) -> Self {
-        let mut calendar = Self { language, day, quoted: Vec::new(), weekdays: 0 };
+    pub(super) fn new(quotations: &str, source: Option<&'a Source>, language: Option<&'a str>, day: Date) -> Self {
+        let mut calendar = Self { language, day, quoted: Vec::new(), source, weekdays: 0 };
         let reading = days::read(quotations, language, source.map_or(day, |source| source.stored));
         let periods = reading.mentions().iter().filter_map(|mention| match mention.meaning {
             Meaning::Days(period) => Some(period),
@@ -96,6 +97,19 @@ impl<'a> Calendar<'a> {
         }
     }
 
+    /// Whether `span` ends with its source's first or last day.
+    pub(super) fn ends_with_own_day(&self, text: &str, span: &Span) -> bool {
+        let values = meaning::values(text, self.language);
+        let date = values.iter().find(|fact| fact.span.end == span.end).and_then(|fact| self.date(text, &values, fact));
+        date.is_some() && self.source.is_some_and(|source| [source.starts, source.days.1].contains(&date))
+    }
+
+    /// "Come by Wednesday" follows from "closed on Thursday".
+    fn is_beside_closure(&self, day: Date) -> bool {
+        let is_closed = |day: Date| self.source.is_some_and(|source| source.closes(day));
+        !is_closed(day) && [-1, 1].into_iter().any(|step| is_closed(day.saturating_add(step.days())))
+    }
+
     /// A weekday that doesn't fit its date, and a word such as "tomorrow" that means none of the quoted days. That is checked only
     /// if the post `announces` something, and isn't merely true until then.
     pub(super) fn problems(&self, text: &str, announces: bool) -> Vec<Problem> {
@@ -118,7 +132,9 @@ impl<'a> Calendar<'a> {
             let is_one_day = period.from == period.until || period.from.is_none() || period.until.is_none();
             let is_other =
                 ends(period).all(|day| day != self.day && !coming.contains(&day) && bit(day) & self.weekdays == 0);
-            wrong.extend((is_one_day && is_other && !coming.is_empty()).then(|| mention.span.clone()));
+            // a bare "tomorrow" could mean the closed day itself
+            let is_bound = period.from != period.until && ends(period).all(|day| self.is_beside_closure(day));
+            wrong.extend((is_one_day && is_other && !is_bound && !coming.is_empty()).then(|| mention.span.clone()));
         }
         wrong.into_iter().filter_map(|span| Some(Problem::Invented { text: text.get(span)?.to_owned() })).collect()
     }

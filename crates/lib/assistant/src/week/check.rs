@@ -89,7 +89,9 @@ impl<'a> Checker<'a> {
 
     /// `day` is when it goes out. `others` are the plan's earlier posts.
     pub fn check(&self, post: &Post, day: Date, others: &[&str]) -> Checked {
-        let evidence = self.index.evidence(&post.support, post.source);
+        let mut evidence = self.index.evidence(&post.support, post.source);
+        let shown = post.photos().filter_map(|number| self.week.photo(number));
+        evidence.add_descriptions(&Vec::from_iter(shown.flat_map(|one| [one.alt.as_str(), one.context.as_str()])));
         let source = evidence.source.and_then(|at| self.week.sources.get(at));
         let stored = source.map_or(self.week.today, |source| source.stored);
         let last = |text: &str| last_day(text, self.week.language().unwrap_or("en"), stored);
@@ -103,7 +105,7 @@ impl<'a> Checker<'a> {
         problems.extend(self.misquotations(post, &evidence, &mut causes));
         // these name whole passages, and so come after the problems that name one word of them
         problems.extend(evidence.unknown.iter().map(|words| causes.note(Cause::QuotationNotFound, invented(words))));
-        let has_no_source = post.support.is_empty() || (source.is_none() && evidence.unknown.is_empty());
+        let has_no_source = evidence.quotations.is_empty() && evidence.unknown.is_empty();
         let unsupported = match self.week.idea_of(post) {
             Some(idea) if idea.awaits_answer => Some(post.text.clone()),
             _ if !has_no_source => None,
@@ -153,6 +155,10 @@ impl<'a> Checker<'a> {
         let source = evidence.source.and_then(|at| self.week.sources.get(at));
         let calendar = Calendar::new(&evidence.near, source, language, day);
         let announces = matches!(post.format, Some(Format::Event | Format::Reminder));
+        // an item is one thing, so its days belong to all of its lines
+        let item = source.filter(|source| source.is_news).map(|source| &source.topic.source.text);
+        let is_of_item = |span: &meaning::Span| item.is_some_and(|item| item.contains(quotation.quote(span)));
+        let sets_scene = self.week.is_advice(post) || post.format == Some(Format::Season);
 
         let mut problems = Vec::new();
         let texts = read_together(post).into_iter().take(TEXTS_MAX).map(|text| cut(&text, TEXT_MAX));
@@ -162,6 +168,7 @@ impl<'a> Checker<'a> {
             let words = |span: &meaning::Span| one_line(written.quote(span));
             let problem = |change: Change| match change {
                 Change::Added(span) | Change::Replaced(_, span) if calendar.explains(&text, &span) => None,
+                Change::Replaced(from, to) if is_of_item(&from) && calendar.ends_with_own_day(&text, &to) => None,
                 Change::Added(span) => Some(invented(&words(&span))),
                 Change::Replaced(from, to) => {
                     Some(Problem::Changed { from: cut(quotation.quote(&from), 100), to: words(&to) })
@@ -178,6 +185,12 @@ impl<'a> Checker<'a> {
                     _ => true,
                 });
             }
+            mistakes.retain(|mistake| match (mistake.subject, &mistake.change) {
+                (Subject::Name, Change::Added(span) | Change::Replaced(_, span)) if sets_scene => {
+                    self.week.is_claimed_name(&text, span, &evidence.near, language)
+                }
+                _ => true,
+            });
             problems.extend(mistakes.into_iter().filter_map(|mistake| problem(mistake.change)));
             problems.extend(calendar.problems(&text, announces));
         }

@@ -35,7 +35,8 @@ const ADVICE: &str = "This post gives general advice, which needs no source. Che
 would call it wrong or unsafe, or if it says anything about this business that the material doesn't.";
 const ANSWER: &str = "Answer with this JSON only, with one entry for every post. \"wrong\" is [] if the post is right. \"why\" is one \
 short sentence in the post's language. List each sentence that makes a mistake, with the right words as its \"fix\", or \"\" to delete it. \
-The \"fix\" of a photo is the number of a spare photo that clearly fits, is sharp and has no lettering, or else \"no photo\".
+The \"fix\" of a photo is the number of a spare photo that clearly fits, is sharp and has no lettering, or else \"no photo\". \
+The \"fix\" of a crop is always \"whole photo\".
 {\"saw_pictures\": true, \"checked\": [{\"id\": \"the post's id\", \"wrong\": [{\"fault\": \"untrue\", \"sentence\": 2, \"why\": \"...\", \
 \"fix\": \"...\"}, {\"fault\": \"photo\", \"picture\": 31, \"why\": \"...\", \"fix\": \"no photo\"}]}]}";
 
@@ -51,6 +52,36 @@ const MATERIAL_MAX: usize = 20_000;
 const REASON_MAX: usize = 300;
 const DESCRIPTION_MAX: usize = 100;
 const ID_LENGTH: usize = 6;
+
+/// Of one request, so that the sheet has room for all of them and for some spare photos.
+pub const SHOWN_MAX: usize = 20;
+/// Letters of a word whose full stop may only shorten it, as in "Anna K." and "ul. Polna".
+const ABBREVIATION_MAX: usize = 2;
+
+/// Two sentences that stay together do less harm than half of one.
+fn whole_sentences(text: &str) -> Vec<&str> {
+    let mut places: Vec<meaning::Span> = Vec::new();
+    for place in meaning::sentences(text) {
+        let goes_on = |last: &&mut meaning::Span| {
+            let word = text.get(..last.end).and_then(|before| before.strip_suffix('.')?.split_whitespace().next_back());
+            let is_short =
+                |word: &str| word.chars().count() <= ABBREVIATION_MAX && word.chars().all(char::is_alphabetic);
+            word.is_some_and(is_short) && text.get(last.end..place.start) == Some(" ")
+        };
+        match places.last_mut().filter(goes_on) {
+            Some(last) => last.end = place.end,
+            None => places.push(place),
+        }
+    }
+    places.into_iter().filter_map(|place| text.get(place)).collect()
+}
+
+/// An alt text has its card's words, which are listed anyway, and then a dash and the photo's description.
+fn without_card_words<'a>(sentence: &'a str, statements: &str) -> &'a str {
+    let is_on_card = |words: &str| statements.lines().any(|line| line.trim_end().ends_with(words.trim_end()));
+    let mut dashes = sentence.rmatch_indices("– ").filter_map(|(at, _)| sentence.split_at_checked(at));
+    dashes.find(|(words, _)| is_on_card(words)).map_or(sentence, |(_, rest)| rest.trim_start_matches("– "))
+}
 
 /// One draft as the reader sees it.
 #[derive(Debug, Clone)]
@@ -69,8 +100,8 @@ impl Finished {
     /// `statements` are all that the draft says, and `quotations` support it, one a line.
     pub fn new(statements: &str, quotations: &str, mut pictures: Vec<MediaId>) -> Self {
         let mut sentences: Vec<String> = Vec::new();
-        for sentence in meaning::sentences(statements).into_iter().filter_map(|place| statements.get(place)) {
-            let sentence = cut(sentence.trim(), SENTENCE_MAX);
+        for sentence in whole_sentences(statements) {
+            let sentence = cut(without_card_words(sentence, statements).trim(), SENTENCE_MAX);
             if !sentence.split_whitespace().all(meaning::references::is_reference) && !sentences.contains(&sentence) {
                 sentences.push(sentence);
             }
@@ -112,7 +143,7 @@ impl LastLook {
         for (post, draft) in (1..).zip(&self.drafts) {
             pictures.extend((10 * post + 1..).zip(draft.pictures.iter().copied()));
         }
-        let (shown, tiles) = if pictures.len() <= 13 { (13, 16) } else { (20, 24) };
+        let (shown, tiles) = if pictures.len() <= 13 { (13, 16) } else { (SHOWN_MAX, 24) };
         pictures.sort_by_key(|(number, _)| (number % 10, *number));
         pictures.truncate(shown);
         pictures.sort_unstable();

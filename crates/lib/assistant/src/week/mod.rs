@@ -40,6 +40,7 @@ mod wording;
 
 use domain::account::Account;
 use domain::document::instruction::Instruction;
+use domain::document::news::Item;
 use domain::document::plan_memory::Lesson;
 use domain::document::planned_draft::{Format, Topic};
 use domain::id::MediaId;
@@ -48,7 +49,7 @@ use domain::promotion::Part;
 use jiff::civil::{Date, DateTime};
 
 pub use self::answer::{Plan, Post, Unreadable};
-pub use self::brief::follow_up;
+pub use self::brief::{corrections, follow_up};
 pub use self::check::{Checked, Checker};
 pub use self::layout::Version;
 use crate::Brief;
@@ -87,7 +88,7 @@ pub struct Week {
     pub written_parts: Vec<String>,
     /// All posts are to be about the last source, which is one long piece.
     pub is_piece: bool,
-    /// The latest published posts.
+    /// The latest posts that are published or scheduled.
     pub published: Vec<String>,
     pub lessons: Vec<Lesson>,
     /// How many drafts of a format the user kept, and how many they discarded.
@@ -164,11 +165,17 @@ pub struct Source {
     pub(crate) is_news: bool,
     /// The day on which such news comes into force. A post may announce it before.
     pub(crate) starts: Option<Date>,
+    /// Set if that news closes the business.
+    pub(crate) closure: Option<Box<Item>>,
 }
 
 impl Source {
     pub const fn new(topic: Topic, stored: Date, days: (Option<Date>, Option<Date>)) -> Self {
-        Self { topic, stored, days, is_holiday: false, is_news: false, starts: None }
+        Self { topic, stored, days, is_holiday: false, is_news: false, starts: None, closure: None }
+    }
+
+    fn closes(&self, day: Date) -> bool {
+        self.closure.as_ref().is_some_and(|item| item.is_closed_on(day))
     }
 
     pub(crate) fn news(topic: Topic, written: Date, starts: Option<Date>, until: Option<Date>) -> Self {

@@ -190,7 +190,7 @@ impl Week {
     /// The request for items, with the notes that fit whole into `room` characters. The others stay unread. Empty if none fits.
     pub(super) fn note_list(&self, room: usize) -> String {
         let request = match self.form {
-            Form::Full => [REQUEST, super::parts::NOTES_RULE].concat(),
+            Form::Full => format!("{REQUEST}{}", self.parts_of_notes_rule()),
             Form::Short => SHORT_REQUEST.to_owned(),
         };
         let request = request.replace(OTHER_KIND, if self.planned.is_empty() { "" } else { WISH_KIND });

@@ -2,14 +2,20 @@
 
 use domain::account::Account;
 use domain::promotion::Part;
+use jiff::ToSpan as _;
+use jiff::civil::Date;
 
 use super::Week;
 
 /// For a request that has notes, whose promotions have no slots yet.
-pub(super) const NOTES_RULE: &str = " An offer or event gets several, each with its `part` and another angle: `announce` (3 days \
+const NOTES_RULE: &str = " An offer or event gets several, each with its `part` and another angle: `announce` (3 days \
 before it, an event 6, or at once if it has begun), `start` (its first day), `remind` (midway, or a single day's eve) and `last_call` \
-(its last day's eve). A single day gets no last call, and a closure only `announce`. Each takes the place of a slot: give its own day as \
-`slot`. Leave out the parts that are due after the last slot's week.";
+(its last day's eve). A single day gets no last call, and a closure only `announce`. A part needs no listed slot: give its own day as \
+`slot`, and leave out the nearest listed one.";
+
+const PICTURES_RULE: &str = "Give each part a `photo` of the thing or of the business (one may serve several) and a card of its own: \
+the news in `announce`, the price in `start`, the last day in `last_call`.";
+const STORY_RULE: &str = "nobody sees its `text`, so its card says what is offered, until when, and how to act";
 
 const SLOTS_RULE: &str = "\
 - Copy a slot's `part` into its post. The parts of one promotion may quote the same words, but each needs another angle and opening.";
@@ -24,12 +30,30 @@ pub(super) fn named(name: &str) -> Option<Part> {
 impl Week {
     /// It continues the line of a slot that is kept for `part`.
     pub(super) fn part_of_slot(&self, part: Part) -> String {
-        let is_story = part == Part::Remind && self.accounts.iter().any(Account::takes_stories);
-        let story = if is_story { ", a Story, so its card says it all" } else { "" };
+        let is_story = part == Part::Remind && self.has_stories();
+        let story = if is_story { format!(", a Story: {STORY_RULE}") } else { String::new() };
         format!(", part `{}`{story}", part.wire())
     }
 
-    pub(super) fn parts_rule(&self) -> Option<&'static str> {
-        self.slots.iter().any(|slot| slot.part.is_some()).then_some(SLOTS_RULE)
+    fn has_stories(&self) -> bool {
+        self.accounts.iter().any(Account::takes_stories)
+    }
+
+    pub(super) fn parts_rule(&self) -> Option<String> {
+        let rule = || format!("{SLOTS_RULE} {}", self.form.optional(PICTURES_RULE)).trim_end().to_owned();
+        self.slots.iter().any(|slot| slot.part.is_some()).then(rule)
+    }
+
+    /// It continues the request for the notes' items.
+    pub(super) fn parts_of_notes_rule(&self) -> String {
+        let of_slots =
+            self.slots.iter().map(|slot| slot.local.date()).fold(self.today.saturating_add(6.days()), Date::max);
+        let last = self.span.map_or(of_slots, |span| span.week_end().saturating_sub(1.day()));
+        let story = if self.has_stories() {
+            format!(" A `remind` is a Story, which takes no slot: {STORY_RULE}.")
+        } else {
+            String::new()
+        };
+        format!("{NOTES_RULE} Write only those due by {last}. {PICTURES_RULE}{story}")
     }
 }

@@ -78,14 +78,25 @@ impl Used {
 }
 
 impl Post {
-    /// Whether some of its support is from this text.
+    /// Whether some of its support is from this text. Beside a longer quotation, a word or two could be from anywhere, unless they
+    /// have a number or are half of the text's first line.
     pub fn quotes(&self, text: &str) -> bool {
         let (words, theirs) = (spaced(text), runs(text));
         let is_from_it = |quotation: &String| {
             let own = runs(quotation);
             !own.is_empty() && (words.contains(&spaced(quotation)) || 2 * own.intersection(&theirs).count() > own.len())
         };
-        self.support.iter().any(is_from_it)
+        let count = |text: &str| super::support::tokens(text).count();
+        let is_long = |quotation: &String| count(quotation) >= super::support::WORDS_MIN;
+        let has_long = self.support.iter().any(is_long);
+        let first_line = count(text.lines().next().unwrap_or_default());
+        let is_telling = |quotation: &&String| {
+            !has_long
+                || is_long(quotation)
+                || quotation.contains(char::is_numeric)
+                || 2 * count(quotation) >= first_line
+        };
+        self.support.iter().filter(is_telling).any(is_from_it)
     }
 }
 

@@ -3,7 +3,7 @@
 use jiff::ToSpan as _;
 use jiff::civil::{Date, DateTime};
 
-use super::brief::{corrections, list, section, slot};
+use super::brief::{list, section, slot};
 use super::form::Form;
 use super::{Photo, Slot, Source, Week, code};
 use crate::prompt::fenced;
@@ -13,6 +13,18 @@ use crate::words::{shortened, visible};
 const TITLE_MAX: usize = 40;
 /// Characters of a source in the message that asks for another week.
 const SOURCE_MAX: usize = 600;
+
+const CORRECTIONS_HEADING: &str = "Write these again too";
+/// The plan's code follows it.
+const CLOSING: &str = "\n\nAnswer in the same JSON shape, with only `posts` and \"plan\": \"";
+
+/// The week that a [`Week::next_request`] asks for, and its corrections. `None` for another text.
+pub fn read_request(request: &str) -> Option<(Span, &str)> {
+    let (body, rest) = request.rsplit_once(CLOSING)?;
+    let span = code::PlanCode::parse(rest.split('"').next()?).span?;
+    let heading = format!("\n\n## {CORRECTIONS_HEADING}\n\n");
+    Some((span, body.rsplit_once(&heading).map_or("", |(_, corrections)| corrections)))
+}
 
 /// The weeks of a plan, and the one that is to be written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -123,8 +135,8 @@ impl Week {
         source.is_holiday && self.span.is_some_and(|span| source.days.1 > Some(span.week_end()))
     }
 
-    /// Asks a writer that has had the brief for this week's slots, and again for the posts that `failed`.
-    pub fn next_request(&self, failed: &[(DateTime, Vec<String>)]) -> String {
+    /// Asks a writer that has had the brief for this week's slots, and for the [`super::corrections`].
+    pub fn next_request(&self, corrections: &str) -> String {
         let week = self.span.map(|span| format!(" of week {} of {}", span.week, span.weeks)).unwrap_or_default();
         let is_new = |(at, source): &(usize, &Source)| {
             self.slots.iter().any(|slot| slot.source == Some(*at)) || (source.is_holiday && !self.is_for_later(source))
@@ -135,17 +147,16 @@ impl Week {
         };
         let sources = Vec::from_iter(self.sources.iter().enumerate().filter(is_new).map(shown)).join("\n\n");
         // the first week may have had no such slots
-        let rules = Vec::from_iter(self.own_rule().into_iter().chain(self.parts_rule())).join("\n");
+        let rules = Vec::from_iter(self.own_rule().map(str::to_owned).into_iter().chain(self.parts_rule())).join("\n");
         let sections = [
             section("Rules", &rules),
             section("More material, under new numbers", &sources),
             section("The photos that are free now, as far as you know them", &self.free_photos()),
             section("Ideas", &self.ideas_left()),
-            section("Write these again too", &corrections(failed)),
+            section(CORRECTIONS_HEADING, corrections),
         ];
         format!(
-            "Now write these posts{week}, by the same rules and on topics that the plan doesn't have yet:\n\n{}{}\n\n\
-             Answer in the same JSON shape, with only `posts` and \"plan\": \"{}\".",
+            "Now write these posts{week}, by the same rules and on topics that the plan doesn't have yet:\n\n{}{}{CLOSING}{}\".",
             self.slot_list(),
             sections.concat(),
             self.code,

@@ -7,7 +7,7 @@ use super::Source;
 /// Of a post's quotations and their parts.
 const PIECES_MAX: usize = 40;
 /// A quotation of fewer words, such as a bare price, counts only near a longer one.
-const WORDS_MIN: usize = 3;
+pub(super) const WORDS_MIN: usize = 3;
 /// Lines between a quotation and its heading.
 const REACH: usize = 6;
 /// Of a quotation's occurrences in one source.
@@ -128,6 +128,22 @@ pub(super) struct Evidence {
     pub unknown: Vec<String>,
     /// The quotations' whole sentences or rows, and the headings above them.
     pub near: String,
+}
+
+impl Evidence {
+    /// Accepts the unknown quotations that come from the `descriptions` of the post's photos.
+    pub(super) fn add_descriptions(&mut self, descriptions: &[&str]) {
+        // a photo may serve several topics, so it names the topic only if nothing else does
+        let names_topic = self.quotations.is_empty();
+        for description in descriptions {
+            let words = spaced(description);
+            let found = Vec::from_iter(self.unknown.extract_if(.., |quotation| words.contains(&spaced(quotation))));
+            if !found.is_empty() {
+                self.near.extend(["\n", description]);
+            }
+            self.quotations.extend(found.into_iter().filter(|_| names_topic));
+        }
+    }
 }
 
 pub(super) struct Index {

@@ -61,7 +61,7 @@ pub(super) const RULES: &str = "\
 date, number, name, offer, promise, result, anecdote or detail of your own, and calculate nothing.
 - Leave out whatever is over or sold out, undated news, a template's sample text and its photos, forms, legal notices and other parts of the \
 page itself.
-- `support` lists the source's words that the post uses, copied exactly, in the source's language. Every price, date, \
+- `support` lists the words that the post uses, from any sources, copied exactly, in their language. Every price, date, \
 time, number, name and claim (such as \"free\" or \"handmade\") in the post, on its card or in its slides must be in \
 one of these quotations, with the words that say what it belongs to. Only phone numbers and email addresses need none. \
 Software checks this, and holds back a post that fails.
@@ -80,7 +80,7 @@ pub(super) const STATE_RULE: &str = "\
 pub(super) const REPEAT_RULE: &str = "\
 - The newest and least used material comes first: prefer it. A line marked [used …] has a post on that day. No topic returns within \
 21 days, not even in other words or another format, except as a `part` or an event's reminder. Software checks this. After that it may \
-return from a new angle, which its `title` names, unless it was news. An `offer` may after 10 days.";
+return from a new angle, which its `title` names, with a new opening and photo, unless it was news. An `offer` may after 10 days.";
 
 pub(super) const OWN_RULE: &str = "\
 - Where a slot is about the owner's own words, keep their wording and their details. Only correct, cut and order them, so that the \
@@ -93,12 +93,12 @@ words: leave out what is doubtful, and don't give a guest's words as the owner's
 
 const PHOTO_ADVICE: &str = "\
 - Photos lead: prefer topics that a good photo shows, the owner's own first. At most two posts a week lack a `photo` that fits, polls \
-and quotations included: change the topic rather than take a poor or unrelated one. Give slides one too where it fits. Use none twice. \
-A photo from an earlier week must make another point.
+and quotations included: change the topic rather than take a poor or unrelated one. Give slides one too where it fits. Only Reels and a \
+promotion's parts may share one within a week. An earlier week's must make another point. Never pass off damage as the result.
 - The card's headline goes with the photo and adds to it. A portrait's headline introduces its person. For a picture with its own \
 lettering, write `\"card\": null`.
 - For a collage of 3 or 4 photos of one theme, add `\"more_photos\": [{ \"photo\": 2345, \"subject\": \"…\" }]`; `alt` then describes each. \
-Only if two really show one thing before and after, give the later there, and their labels as the card's `before` and `after`.
+If two really show one thing before and after, `photo` is the before and the after goes there; label them in the card's `before` and `after`.
 ";
 
 pub(super) fn photo_rule(form: Form) -> String {
@@ -129,7 +129,7 @@ own `text` short, as its caption.";
 pub(super) fn reel_rule(reels: Reels, form: Form) -> String {
     let which = match reels {
         Reels::None => return String::new(),
-        Reels::One => "one post",
+        Reels::One => "one post a week",
         Reels::All => "every post",
     };
     let advice = form.optional(REEL_ADVICE);

@@ -106,3 +106,11 @@ proptest! {
         prop_assert!(read[0].is_none() && read[1].as_ref().is_some_and(|found| found.len() == 2), "{read:?}");
     }
 }
+
+#[test]
+fn a_sentence_stays_whole_and_an_alt_text_does_not_repeat_its_card() {
+    let statements = "Anna K. likes it. Come to ul. Polna 3.\n\nRye is back – A loaf on a board.\n\nRye is back";
+    let request = LastLook { drafts: vec![Finished::new(statements, "", Vec::new())], ..look() }.request();
+    let sentences = "1. Anna K. likes it.\n2. Come to ul. Polna 3.\n3. A loaf on a board.\n4. Rye is back\n";
+    assert!(request.contains(sentences) && request.contains("\"whole photo\""), "{request}");
+}

@@ -195,3 +195,33 @@ fn a_count_before_a_month_is_no_date() {
     assert_eq!(problems("Our sourdough class has 8 January places."), []);
     assert_ne!(problems("Our sourdough class is on 8 January."), []);
 }
+
+#[test]
+fn a_photos_description_supports_only_a_post_that_shows_the_photo() {
+    let mut week = week();
+    week.photos[0].alt = "A plaited loaf with poppy seeds".into();
+    let problems = |photo: Option<u32>| {
+        let post =
+            json!({ "text": "Our plaited loaf has poppy seeds.", "support": [week.photos[0].alt], "photo": photo });
+        Checker::new(&week).check(&Plan::read(&post.to_string()).unwrap().posts[0], TODAY, &[]).problems
+    };
+    assert_eq!(problems(Some(week.photos[0].number)), []);
+    assert_ne!(problems(None), []);
+}
+
+#[test]
+fn a_name_in_general_advice_is_wrong_only_in_another_names_place() {
+    let problems = |text: &str| check(text, PRIYA, json!({ "format": "tip", "basis": "general" })).problems;
+    assert_eq!(problems("You inherited Grandma's bread tin. Keep it dry."), []);
+    assert_ne!(problems("Priya Nandakumar runs the ovens, and trained in Paris."), []);
+}
+
+#[test]
+fn one_shared_word_does_not_make_a_post_about_a_closure() {
+    let quotes = |support: &[&str]| {
+        let plan = Plan::read(&json!({ "text": "Come in.", "support": support }).to_string()).unwrap();
+        plan.posts[0].quotes("on Friday the workshop is closed")
+    };
+    assert!(!quotes(&["Workshop", "We build stairs by hand"]));
+    assert!(quotes(&["the workshop is closed", "We build stairs by hand"]));
+}

@@ -133,7 +133,7 @@ fn the_short_form_lists_only_ticked_ideas_and_asks_for_none() {
 fn the_request_for_a_later_week_lists_the_open_ideas() {
     let idea = stocked("Stale bread", IdeaKind::KnowHow);
     let line = format!("{} (know_how): Stale bread", idea.label());
-    assert!(week(vec![idea]).next_request(&[]).contains(&line));
+    assert!(week(vec![idea]).next_request("").contains(&line));
 }
 
 proptest! {

@@ -24,7 +24,7 @@ use engine_planning::dates::holiday_choice;
 use jiff::civil::Date;
 use jiff::{Timestamp, ToSpan as _};
 
-pub(super) use self::following::misplaced_parts;
+pub(super) use self::following::{Misplaced, misplaced_parts};
 pub(super) use self::slots::{nearest_in_week, usual_time};
 use super::news_items::{Stored, today};
 use super::stored::{self, Entry};
@@ -41,7 +41,7 @@ pub(super) struct Promoted {
     since: Timestamp,
     /// Its parts count from this day even without a post.
     told: Option<Date>,
-    /// Its days wait for the owner's answer.
+    /// It is a closure whose days wait for the owner's answer. An offer's parts are written meanwhile, and wait with it.
     pub is_asked: bool,
 }
 
@@ -76,7 +76,7 @@ impl Promotions {
         let mut found = Self::default();
         for Stored { fact, news, .. } in Stored::current(engine, persona).await? {
             let subject = Subject::Item(fact.id);
-            let is_asked = news.item.question.is_some();
+            let is_asked = news.item.kind == Kind::Closure && news.item.question.is_some();
             if news.item.kind == Kind::Closure && !is_asked {
                 found.closures.push((subject, news.item.clone()));
             }

@@ -109,6 +109,14 @@ impl<'a> Placing<'a> {
         if self.named(post).any(|place| place.own_words().is_some_and(|own| own.subject() == Some(one.subject))) {
             return None;
         }
+        // a correction replaces its post, whatever it quotes
+        let has_ordinary_draft = |place: &Place| {
+            let is_ordinary = |entry: &Entry| !entry.is_unwritten() && entry.proposal.topic.part.is_none();
+            place.slot.part.is_none() && place.entry.as_ref().is_some_and(is_ordinary)
+        };
+        if post.part.is_none() && self.named(post).any(has_ordinary_draft) {
+            return None;
+        }
         let standing = self.promotions.standing(&planner.call.engine, one, &planner.history);
         let part = self.part_of(one, post, &standing)?;
         let is_given =

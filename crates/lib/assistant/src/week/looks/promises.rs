@@ -32,10 +32,6 @@ impl fmt::Display for Lapse {
     }
 }
 
-fn photos(post: &Post) -> impl Iterator<Item = u32> {
-    post.photo.iter().chain(post.more_photos()).chain(post.slide_photos.iter().flatten()).copied()
-}
-
 fn has_long_quotation(post: &Post) -> bool {
     let (slides, _) = post.slides(false);
     let quotation = slides.first().filter(|slide| slide.template == "quote");
@@ -48,12 +44,12 @@ fn has_long_quotation(post: &Post) -> bool {
 pub fn lapses(week: &Week, remarks: &Remarks, posts: &[(Date, &Post)]) -> Vec<(usize, Lapse)> {
     let numbers = week.photos.iter().filter(|photo| photo.free_from.is_none()).map(|photo| photo.number);
     let good = BTreeSet::from_iter(numbers.filter(|number| !remarks.poor.contains(number)));
-    let used = BTreeSet::from_iter(posts.iter().flat_map(|(_, post)| photos(post)));
+    let used = BTreeSet::from_iter(posts.iter().flat_map(|(_, post)| post.photos()));
     let mut spare = if good.len() >= posts.len() { good.difference(&used).count() } else { 0 };
     let mut without_photo = BTreeMap::<(i16, i8), usize>::new();
     let mut lapses = Vec::new();
     for (index, (day, post)) in posts.iter().enumerate() {
-        if photos(post).all(|number| week.photo(number).is_none()) {
+        if post.photos().all(|number| week.photo(number).is_none()) {
             let date = day.iso_week_date();
             let count = without_photo.entry((date.year(), date.week())).or_default();
             *count += 1;
