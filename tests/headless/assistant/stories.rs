@@ -155,7 +155,7 @@ fn a_writers_story_takes_no_slot_and_stays_one_through_a_wish_and_a_new_account(
     let mut post = rye(&slots[0]);
     post["story"] = json!(true);
     let text = json!({ "posts": [post] }).to_string();
-    assert_eq!(paste(laptop, &persona, &text)["left_over"], json!([]));
+    assert_eq!(paste(laptop, &persona, &text)["left_over"], Value::Null);
     assert_eq!(paste(laptop, &persona, &text)["added"], json!([]));
     assert_eq!(brief(laptop, &persona)["slots"], slots);
 

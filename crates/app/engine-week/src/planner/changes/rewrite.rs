@@ -60,6 +60,7 @@ impl Planner {
         let mut week = self.week_of_changes(&[entry]).await?.week;
         add_photos(&mut week.photos, photos_of(&case.shown, &case.planned.title, &[]));
         let Some(completed) = case.complete(&week, outcome, stated(entry, case)) else { return Ok(None) };
+        case.leave_out_of(&mut week);
         let old = &entry.proposal;
         let repeats = old.problems.iter().any(|problem| matches!(problem, Problem::TooSimilar { .. }));
         // a subject that the owner has named is no repeat

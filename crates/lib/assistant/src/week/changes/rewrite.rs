@@ -17,7 +17,7 @@ use crate::week::findings::differing;
 use crate::week::recheck::{shows, words_of};
 use crate::week::support::tokens;
 use crate::week::{Checked, Post, Week};
-use crate::words::{cut, shortened};
+use crate::words::{cut, is_near_copy, shortened};
 
 /// The field that makes an object a rewrite.
 pub(in crate::week) const KEY: &str = "rewrite";
@@ -253,6 +253,11 @@ impl Case {
             post.title.clone_from(&self.planned.title);
         }
         Some(Completed { post, keeps_topic, keeps_pictures, restyle, stated })
+    }
+
+    /// A scheduled post is among the recent ones, but its rewrite may well resemble it.
+    pub fn leave_out_of(&self, week: &mut Week) {
+        week.persona.style.recent.retain(|text| !is_near_copy(text, self.shown.caption()));
     }
 
     /// Drops the problems about what the owner has stated, and returns their words. Adds those that only a rewrite can have.
