@@ -8,6 +8,7 @@ mod color_glyphs;
 mod contact_sheet;
 mod content;
 mod glyphs;
+mod grading;
 mod logo;
 pub mod looks;
 mod picture;

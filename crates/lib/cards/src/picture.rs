@@ -8,6 +8,7 @@ use jpeg_encoder::{ChromaSubsamplingMethod, ColorType, SamplingFactor};
 use subject::Subject;
 
 use crate::color::WHITE;
+use crate::grading::{Curve, SAMPLE_SIDE};
 use crate::logo::Logo;
 use crate::{Error, Rgb, Size};
 
@@ -31,6 +32,7 @@ struct Pixels {
     /// RGB or RGBA, with eight bits each.
     image: DynamicImage,
     logo: OnceLock<Option<Logo>>,
+    correction: OnceLock<Option<Curve>>,
     subject: OnceLock<(Subject, Option<Rgb>)>,
 }
 
@@ -60,7 +62,8 @@ impl Picture {
     }
 
     pub(crate) fn new(image: DynamicImage) -> Self {
-        Self { pixels: Arc::new(Pixels { image, logo: OnceLock::new(), subject: OnceLock::new() }), marked: None }
+        let pixels = Pixels { image, logo: OnceLock::new(), correction: OnceLock::new(), subject: OnceLock::new() };
+        Self { pixels: Arc::new(pixels), marked: None }
     }
 
     /// With its subject's left, top, right and bottom from 0 to 1, if they are known. Automatic crops keep that box whole and
@@ -87,6 +90,13 @@ impl Picture {
     /// `None` if nothing of it is visible.
     pub(crate) fn as_logo(&self) -> Option<&Logo> {
         self.pixels.logo.get_or_init(|| Logo::new(self)).as_ref()
+    }
+
+    /// What lifts it, if it is a dull photo. A product on a plain ground and a graphic keep their colours.
+    pub(crate) fn correction(&self) -> Option<&Curve> {
+        let is_photo = !self.found().0.is_cut_out() && !self.image().color().has_alpha();
+        let measured = || is_photo.then(|| self.within(SAMPLE_SIDE, SAMPLE_SIDE)).and_then(Curve::if_dull);
+        self.pixels.correction.get_or_init(measured).as_ref()
     }
 
     pub(crate) fn subject(&self) -> &Subject {

@@ -10,7 +10,7 @@ use crate::numbers;
 /// A Japanese phrase that is longer may be broken anywhere.
 const PHRASE_CHARACTERS_MAX: usize = 10;
 /// A link that is longer would make its lines too small.
-const LINK_CHARACTERS_MAX: usize = 30;
+const LINK_CHARACTERS_MAX: usize = 44;
 
 /// Unicode's break opportunities, without those that split a number, a number and its unit, a short link, a French quotation
 /// mark and its word, a Korean word or a Japanese phrase. `graphemes` has the end of each grapheme.

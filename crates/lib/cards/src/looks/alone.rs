@@ -22,6 +22,7 @@ impl Sheet<'_> {
     pub fn write_alone(&mut self, area: Area, manner: Manner) {
         let text_size_max = match self.words.step {
             Some(_) => 66.0,
+            None if self.is_story() => 66.0,
             None if self.is_display() => SMALL_LINE,
             None => 60.0,
         };

@@ -6,6 +6,9 @@ use super::faces::{Ink, Role, Typesetter, whole};
 use super::shapes::{Shape, centre};
 use crate::Rgb;
 
+/// Running text shrinks as far as this to keep a word, an address or a number on one line.
+const WHOLE_SIZE_MIN: f32 = 22.0;
+
 /// Its origin is its top left corner.
 #[derive(Default)]
 pub struct Block {
@@ -72,6 +75,8 @@ pub struct Lines {
     /// Of the widest line.
     pub width: f32,
     pub is_cut: bool,
+    /// The largest size at which no word is broken.
+    pub size_max: f32,
 }
 
 impl Block {
@@ -122,9 +127,11 @@ pub struct Measure {
 }
 
 impl Lines {
-    /// In even lines. A text that needs too many ends in an ellipsis.
+    /// In even lines, and smaller if a word would be broken. A text that needs too many ends in an ellipsis.
     pub fn set(setter: &mut Typesetter, text: &str, pen: Pen, measure: Measure) -> Self {
         let paragraph = setter.paragraph(text, pen.role);
+        let size_max = measure.width / paragraph.widest_word().max(0.01);
+        let pen = if size_max >= WHOLE_SIZE_MIN { Pen { size: pen.size.min(size_max), ..pen } } else { pen };
         let room = measure.width / pen.size;
         let mut ranges = paragraph.lines(room);
         let is_cut = ranges.len() > measure.lines_max;
@@ -137,7 +144,7 @@ impl Lines {
             true => Ink { above: 1.08, below: 0.42 },
             false => Ink { above: 0.95, below: 0.31 },
         };
-        let mut lines = Self { block: Block::default(), width: 0.0, is_cut };
+        let mut lines = Self { block: Block::default(), width: 0.0, is_cut, size_max };
         for (number, range) in (1..).zip(&ranges) {
             let line = match is_cut && number == ranges.len() {
                 true => paragraph.cut(range.start, room),

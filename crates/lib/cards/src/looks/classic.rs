@@ -99,10 +99,10 @@ impl Style for Classic {
 
     fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb) {
         let [metal, ..] = tone.art;
-        let radius = area.width.min(area.height) * 0.43;
-        sheet.stroke(circle(centre(area), radius * 1.1), metal, 3.0);
-        sheet.stroke(circle(centre(area), radius * 1.1 - 12.0), metal, 1.5);
-        (around(centre(area), radius * 1.3, radius * 0.85), legible(tone.stress, tone.ground, 4.6))
+        let plate = around(centre(area), area.width, area.height * 0.9);
+        sheet.fill(notched(plate, 36.0), tone.patch);
+        sheet.stroke(notched(plate.inset(16.0), 30.0), metal, 2.5);
+        (around(centre(plate), plate.width * 0.8, plate.height * 0.58), tone.on_patch)
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {

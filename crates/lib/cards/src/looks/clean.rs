@@ -107,7 +107,8 @@ impl Style for Clean {
 
     fn emblem(&self, sheet: &mut Sheet<'_>, area: Area, tone: Tone) -> (Area, Rgb) {
         sheet.fill(rounded(area, if area.width > area.height { RADIUS } else { area.height }), tone.patch);
-        (around(centre(area), area.width * 0.7, area.height * 0.47), tone.on_patch)
+        let (across, down) = if area.width > area.height { (0.8, 0.6) } else { (0.7, 0.47) };
+        (around(centre(area), area.width * across, area.height * down), tone.on_patch)
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {

@@ -50,6 +50,8 @@ struct Rest {
     above: Block,
     below: Block,
     cut: Vec<&'static str>,
+    /// A word or an address fits the width only below the usual sizes.
+    is_too_narrow: bool,
 }
 
 impl Rest {
@@ -75,6 +77,9 @@ impl Column<'_> {
     /// The height that it needs for a headline of about this size. `None` if it is too narrow for that.
     pub fn need(&mut self, headline_size: f32) -> Option<f32> {
         let rest = self.rest(self.manner.text_size_max, LINES_MAX);
+        if rest.is_too_narrow {
+            return None;
+        }
         let Some(headline) = &self.words.headline else { return Some(rest.height()) };
         let style = headline.style();
         // a long sentence is set smaller
@@ -85,7 +90,8 @@ impl Column<'_> {
         let fit = lowest
             .find(|fit| !fit.is_cut && fit.size() >= 0.8 * headline_size)
             .unwrap_or_else(|| fit_in(LINES_MAX as f32));
-        (!fit.is_cut && fit.size() >= 0.62 * headline_size).then(|| rest.height() + fit.height())
+        let is_whole = !fit.is_cut && !headline.breaks_word(&fit);
+        (is_whole && fit.size() >= 0.62 * headline_size).then(|| rest.height() + fit.height())
     }
 
     /// The words at the largest sizes that fit, and the fields that had to be cut.
@@ -196,6 +202,7 @@ impl Column<'_> {
     fn lines(&mut self, rest: &mut Rest, text: &str, pen: Pen, measure: Measure) -> Lines {
         let lines = Lines::set(self.setter, text, pen, measure);
         rest.cut.extend(pen.field.filter(|_| lines.is_cut));
+        rest.is_too_narrow |= lines.size_max < TEXT_CROWDED;
         lines
     }
 

@@ -101,7 +101,8 @@ impl Style for Editorial {
         let radius = if area.width > area.height { 0.0 } else { area.height };
         sheet.fill(rounded(area, radius), tone.patch);
         sheet.stroke(rounded(area.inset(area.height * 0.04), radius), mix(tone.patch, tone.on_patch, 0.45), 2.0);
-        (around(centre(area), area.width * 0.68, area.height * 0.44), tone.on_patch)
+        let (across, down) = if area.width > area.height { (0.8, 0.6) } else { (0.68, 0.44) };
+        (around(centre(area), area.width * across, area.height * down), tone.on_patch)
     }
 
     fn plain(&self, sheet: &mut Sheet<'_>) {
@@ -168,7 +169,9 @@ impl Style for Editorial {
             Side::Top => (strip.bottom() - 20.0, Area { y: strip.bottom() - 106.0, height: 76.0, ..strip }),
             _ => (strip.y + 20.0, Area { y: strip.y + 30.0, height: 76.0, ..strip }),
         };
-        sheet.stroke(line([(strip.x, rule), (strip.right(), rule)]), tone.hairline(), 2.0);
         sheet.footer(slot, tone);
+        if sheet.has_name || sheet.has_logo {
+            sheet.stroke(line([(strip.x, rule), (strip.right(), rule)]), tone.hairline(), 2.0);
+        }
     }
 }

@@ -27,6 +27,8 @@ const GAP: f32 = 0.07;
 const OVERHANG: f32 = 0.17;
 /// A stacked line is at most this much larger than the smallest.
 const STACK_RATIO_MAX: f32 = 2.1;
+/// A word is broken only where it fits at no size.
+const BROKEN_WORD_MERIT: f32 = 0.001;
 
 pub struct Headline {
     field: &'static str,
@@ -139,6 +141,10 @@ impl Headline {
         self.style
     }
 
+    pub fn breaks_word(&self, fit: &Fit) -> bool {
+        fit.lines.iter().any(|(line, _)| !self.plain.word_ends().contains(&line.bytes.end))
+    }
+
     /// Each is the ends of its lines.
     fn breaks(&self) -> Vec<Vec<usize>> {
         let ends = self.plain.word_ends();
@@ -182,7 +188,7 @@ impl Headline {
             start = end;
         }
         let broken_words = ends.iter().filter(|end| !self.plain.word_ends().contains(end)).count();
-        Way { lines, merit: merit * if broken_words > 0 { 0.12 } else { 1.0 } }
+        Way { lines, merit: merit * if broken_words > 0 { BROKEN_WORD_MERIT } else { 1.0 } }
     }
 
     /// The line's parts in reading order, each with whether it is stressed.

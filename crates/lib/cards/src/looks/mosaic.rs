@@ -70,6 +70,23 @@ fn overlap(one: Area, other: Area) -> Area {
     between(one.x.max(other.x), one.y.max(other.y), one.right().min(other.right()), one.bottom().min(other.bottom()))
 }
 
+/// What changed may lie anywhere in a subject, so both stay whole. If they can't fill their slots then, they are staggered.
+fn compared<'a>(
+    whole: &Plan<'a>,
+    sources: &[Source<'a>],
+    slots: &[Area],
+    clear: Area,
+    is_mirrored: bool,
+) -> Vec<Tile<'a>> {
+    let pairs = || sources.iter().zip(slots);
+    let filling: Option<Vec<_>> =
+        pairs().map(|(source, slot)| whole.whole_tile(*source, *slot, overlap(*slot, clear))).collect();
+    let staggered = pairs().zip([0.0, 1.0]).map(|((source, slot), down)| {
+        whole.staggered_tile(*source, overlap(*slot, clear), (if is_mirrored { 1.0 - down } else { down }, down))
+    });
+    filling.unwrap_or_else(|| staggered.collect()).into_iter().map(|plan| Tile { plan, slot: plan.frame }).collect()
+}
+
 /// Each photo's place, in one of the arrangements that keep the most of the subjects.
 fn arranged<'a>(sheet: &Sheet<'_>, whole: &Plan<'a>, sources: &[Source<'a>]) -> Vec<Tile<'a>> {
     let is_rounded = sheet.style.tile_radius().is_some();
@@ -92,10 +109,16 @@ fn arranged<'a>(sheet: &Sheet<'_>, whole: &Plan<'a>, sources: &[Source<'a>]) -> 
         3 => THREE,
         _ => FOUR,
     };
+    let is_comparison = sources.len() == 2 && LABELS.iter().all(|id| !sheet.words.field(id).is_empty());
     let scored = |(strips, are_columns): (Strips, bool)| {
         let mut frames = frames(area, strips, are_columns, gap);
         if sheet.setter.is_right_to_left {
             frames.iter_mut().for_each(|frame| frame.x = area.x + area.right() - frame.right());
+        }
+        if is_comparison {
+            let tiles = compared(whole, sources, &frames, clear, sheet.setter.is_right_to_left);
+            let shown: f32 = tiles.iter().map(|tile| tile.slot.width * tile.slot.height).sum();
+            return (shown / (area.width * area.height), tiles);
         }
         let tile = |(source, slot): (&Source<'a>, Area)| {
             let (plan, kept) = whole.tile(*source, slot, overlap(slot, clear));

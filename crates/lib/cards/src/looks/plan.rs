@@ -6,7 +6,7 @@ use super::api::{Design, Framing, Layout};
 use super::column::{TEXT_BY_PHOTO, TEXT_CROWDED};
 use super::crop::{Source, part};
 use super::oklch::Oklch;
-use super::shapes::{between, centre};
+use super::shapes::{between, centre, moved};
 use super::sheet::Sheet;
 use super::style::Padding;
 
@@ -199,6 +199,20 @@ pub fn for_several<'a>(sheet: &mut Sheet<'_>, source: Source<'a>, design: &Desig
 }
 
 impl<'a> Plan<'a> {
+    /// One of two photos that are compared, with all of its subject. `None` if the frame can't hold that.
+    pub fn whole_tile(&self, source: Source<'a>, frame: Area, clear: Area) -> Option<Self> {
+        Some(Self { source, frame, clear, image: source.holding(frame, clear, SCALE_MAX)?, ..*self })
+    }
+
+    /// As [`Self::whole_tile`], in a smaller frame. The shares are those of the free room left of it and above it.
+    pub fn staggered_tile(&self, source: Source<'a>, room: Area, (across, down): (f32, f32)) -> Self {
+        let (frame, image) = source.framed(room, SCALE_MAX);
+        let x = (room.width - frame.width) * (across - 0.5);
+        let y = (room.height - frame.height) * (down - 0.5);
+        let frame = moved(frame, x, y);
+        Self { source, frame, clear: frame, image: moved(image, x, y), ..*self }
+    }
+
     /// One of several photos in its own frame, with as much of its subject as that holds, and the share that is kept. A subject
     /// that would lose too much gets a smaller frame instead, and a share of 0.
     pub fn tile(&self, source: Source<'a>, frame: Area, clear: Area) -> (Self, f32) {

@@ -56,6 +56,7 @@ pub struct Sheet<'a> {
     pub texts: Vec<DrawnText>,
     pub cut: Vec<&'static str>,
     pub has_logo: bool,
+    pub has_name: bool,
 }
 
 impl<'a> Sheet<'a> {
@@ -88,6 +89,7 @@ impl<'a> Sheet<'a> {
             texts: Vec::new(),
             cut: Vec::new(),
             has_logo: false,
+            has_name: false,
         })
     }
 
@@ -258,9 +260,13 @@ impl<'a> Sheet<'a> {
         [area.x, area.y, area.right(), area.bottom()].map(|length| (length * self.scale).round() as i32)
     }
 
-    /// What the frame shows of the photo, at the card's resolution.
+    /// What the frame shows of the photo, at the card's resolution. A dull one is lifted, unless it is a backdrop.
     fn cropped(&self, plan: &Plan<'_>) -> Option<DynamicImage> {
-        self.photo_part(plan.source, plan.image, plan.frame)
+        let part = self.photo_part(plan.source, plan.image, plan.frame)?;
+        Some(match plan.source.picture.correction().filter(|_| plan.layout != Layout::Backdrop) {
+            Some(curve) => curve.applied(part),
+            None => part,
+        })
     }
 
     /// What `frame` shows if the whole photo lies in `image`.

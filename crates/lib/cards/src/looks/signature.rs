@@ -4,7 +4,7 @@ use image::{Pixel as _, Rgba, RgbaImage};
 use shaping::Area;
 
 use super::api::Look;
-use super::block::{Block, Pen, Text};
+use super::block::{Block, Lines, Measure, Pen, Text};
 use super::faces::Role;
 use super::oklch::Oklch;
 use super::palette::Tone;
@@ -124,20 +124,33 @@ impl Sheet<'_> {
         let logo_width = logo.as_ref().map_or(0.0, |(_, area)| area.width);
         let before_name = if logo.is_some() { logo_width + GAP } else { 0.0 };
         let is_wordmark = logo.as_ref().is_some_and(|(picture, _)| picture.ratio() >= WORDMARK_RATIO);
-        let name = crate::content::clean(&brand.name);
-        let pen = Pen::new(Role::Label, NAME_SIZE, tone.ink);
-        let name = (!is_wordmark && !name.is_empty())
-            .then(|| Text::fitted(&mut self.setter, &name, pen, slot.width - before_name));
-        let name = name.filter(|name| name.pen.size >= NAME_SIZE_MIN);
-        let width = name.as_ref().map_or(logo_width, |name| before_name + name.width());
+        let name = if is_wordmark { None } else { self.name(slot.width - before_name, align, tone) };
+        let width = name.as_ref().map_or(logo_width, |(_, width)| before_name + width);
         let left = slot.x + (slot.width - width) * align;
         if let Some((picture, area)) = logo {
             self.logo(&picture, Area { x: left, y: middle - area.height / 2.0, ..area });
         }
-        if let Some(name) = name {
-            let mut block = Block::default();
-            block.text(left + before_name, middle + name.pen.size * 0.35, name);
-            self.draw(block, 0.0, 0.0);
+        if let Some((block, _)) = name {
+            self.has_name = true;
+            self.draw(block, left + before_name, middle);
         }
+    }
+
+    /// The brand's name on one line or two, and its width. Its origin is the middle of its left edge.
+    fn name(&mut self, room: f32, align: f32, tone: Tone) -> Option<(Block, f32)> {
+        let name = Some(crate::content::clean(&self.brand.name)).filter(|name| !name.is_empty() && room > 0.0)?;
+        let pen = Pen::new(Role::Label, NAME_SIZE, tone.ink);
+        let text = Text::fitted(&mut self.setter, &name, pen, room);
+        let mut block = Block::default();
+        if text.pen.size >= NAME_SIZE_MIN {
+            let width = text.width();
+            block.text(0.0, text.pen.size * 0.35, text);
+            return Some((block, width));
+        }
+        let measure = Measure { width: room, align, lines_max: 2 };
+        let lines = Lines::set(&mut self.setter, &name, Pen { size: NAME_SIZE_MIN, ..pen }, measure);
+        let fits = !lines.is_cut && lines.size_max >= NAME_SIZE_MIN && lines.block.height <= SLOT.height;
+        block.put((lines.width - room) * align, -lines.block.height / 2.0, lines.block);
+        fits.then_some((block, lines.width))
     }
 }

@@ -5,6 +5,7 @@ mod brands;
 mod contact_sheet;
 mod fitting;
 mod fonts;
+mod grading;
 mod looks;
 mod mosaics;
 mod reading;

@@ -64,3 +64,20 @@ fn before_and_after_are_labelled_and_of_one_size_and_one_photo_has_no_label() {
         assert!((0.8..1.25).contains(&ratio), "{about}: {ratio}");
     }
 }
+
+#[test]
+fn before_and_after_keep_all_of_a_subject_that_fills_its_photo() {
+    let mark = [0.12, 0.04, 0.85, 0.92];
+    let photo = crate::looks::busy(2_000, 1_500);
+    let photo = Photo { picture: photo.picture.marked(Some(mark)), ..photo };
+    for (look, size) in Look::ALL.into_iter().flat_map(|look| SIZES.map(|size| (look, size))) {
+        let draft = Draft { template: "before_after", ..Draft::new(look, "The same car") }.at(small(size));
+        let mut draft = draft.with("before", "Before").with("after", "After");
+        draft.photo = Some(photo.clone());
+        draft.more_photos = vec![photo.clone()];
+        let drawn = draft.draw();
+        let [left, top, right, bottom] = drawn.photo.unwrap().clear;
+        assert!(left <= mark[0] && top <= mark[1] && right >= mark[2] && bottom >= mark[3], "{look:?} {size:?}");
+        assert_tidy(&drawn.rendered, &format!("{look:?}"));
+    }
+}

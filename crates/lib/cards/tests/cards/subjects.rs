@@ -167,3 +167,18 @@ fn a_reel_fills_its_frame_with_a_view_or_a_heap_and_continues_a_wide_subject_wit
         }
     }
 }
+
+#[test]
+fn a_reel_keeps_the_sides_of_a_subject_that_leaves_room_beside_it() {
+    let mark = [0.15, 0.17, 0.7, 0.87];
+    let footage = Footage::Photo(with_red_box(1_200, 900, mark).marked(Some(mark)));
+    let mut draft = Draft::new(Look::Clean, "Try standing like this");
+    draft.brand.colors = vec![[20, 60, 160]];
+    let scene = Scene { role: Role::Hook, fields: draft.fields, footage, ..Scene::default() };
+    let reel = Reel { look: draft.look, brand: draft.brand, headline_font: None, variation: 0 };
+    let cover = reel.still(0, &scene, 270).unwrap();
+    for x in [0.0, 269.0] {
+        let edge = crate::pixels(&cover, [x, 0.0, x + 1.0, 480.0]);
+        assert!(edge.iter().all(|[red, ..]| *red < 220), "{x}");
+    }
+}

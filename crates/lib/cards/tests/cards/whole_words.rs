@@ -1,8 +1,10 @@
 //! Prices, units and links keep their meaning on a card.
 
-use cards::looks::Look;
+use cards::Size;
+use cards::looks::{Look, Photo};
 
-use crate::{Draft, lines};
+use crate::looks::busy;
+use crate::{Draft, drawn, lines, small};
 
 fn headline(draft: &Draft) -> Vec<String> {
     lines(&draft.render(), "headline")
@@ -46,4 +48,44 @@ fn turkish_capitals_keep_their_dots() {
     assert_eq!(headline(&draft).join(" "), "YENI FILTRE KAHVE");
     draft.brand.language = "tr-TR".to_owned();
     assert_eq!(headline(&draft).join(" "), "YENİ FİLTRE KAHVE");
+}
+
+/// A tall subject, which gets the words a narrow column.
+fn tall() -> Photo {
+    let photo = busy(1_200, 2_000);
+    Photo { picture: photo.picture.marked(Some([0.3, 0.02, 0.7, 0.98])), ..photo }
+}
+
+#[test]
+fn an_address_a_phone_number_and_a_long_word_stay_on_one_line() {
+    for look in Look::ALL {
+        for piece in ["kestrel-bakery-orders@mail.example", "+48 667 460 068", "Gemeinschaftsschreinerei"] {
+            for (field, photo) in [("text", None), ("text", Some(tall())), ("headline", Some(tall()))] {
+                let draft = Draft { photo, ..Draft::new(look, "Ask us") }.with(field, &format!("Try {piece}"));
+                let lines = lines(&draft.at(small(Size::SQUARE)).render(), field);
+                let is_whole = lines.iter().any(|line| line.to_lowercase().contains(&piece.to_lowercase()));
+                assert!(is_whole, "{look:?} {field}: {lines:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_name_takes_two_lines_in_a_narrow_column() {
+    let mut draft = Draft { photo: Some(tall()), ..Draft::new(Look::Editorial, "Oak ages well") };
+    draft.brand.name = "Kestrel Joinery and Sons".to_owned();
+    let name = draft.render().texts.into_iter().filter(|text| text.field.is_none()).flat_map(|text| text.lines);
+    assert_eq!(Vec::from_iter(name).join(" "), "KESTREL JOINERY AND SONS");
+}
+
+#[test]
+fn a_price_without_a_photo_spans_half_of_the_card() {
+    for look in [Look::Classic, Look::Editorial, Look::Clean] {
+        for size in [Size::PORTRAIT, Size::STORY] {
+            let draft = Draft { template: "offer", ..Draft::new(look, "The family box") }.with("price", "35 euro");
+            let card = draft.at(small(size)).render();
+            let [left, _, right, _] = drawn(&card, "price").bounds;
+            assert!(right - left >= card.size.width as f32 / 2.0, "{look:?} {size:?}");
+        }
+    }
 }

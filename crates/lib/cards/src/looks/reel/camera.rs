@@ -51,6 +51,8 @@ const CALM: f32 = 0.03;
 const CALM_COVERED_MAX: f32 = 0.16;
 /// The shares of its width and height that a subject which fills its photo keeps in view, so that the photo fills the frame.
 const HEART: (f32, f32) = (0.5, 0.42);
+/// A subject that takes less of its photo's width keeps its sides, where a head that wasn't found may be.
+const HEAP_WIDTH: f32 = 0.68;
 /// The share of such a subject's height that a plate above it may cover.
 const HEART_TOP_COVERED_MAX: f32 = 0.08;
 /// What a busy place for the plate costs, and what a subject that no app covers gains.
@@ -178,6 +180,8 @@ impl<'a> Operator<'a, '_> {
         let source = self.source;
         let camera = self.filling(frame);
         let (across, down) = HEART;
+        let keep = source.picture.subject().keep();
+        let across = if keep.right - keep.left < HEAP_WIDTH { 1.0 } else { across };
         let keeps_heart = |image: Area| {
             let heart = placed(source.heart(across, down), image);
             let subject = source.subject_in(image);

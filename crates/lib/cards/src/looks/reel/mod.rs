@@ -6,7 +6,6 @@
 mod calm;
 mod camera;
 mod closing;
-mod grading;
 mod labels;
 mod planes;
 mod scenery;

@@ -6,9 +6,9 @@ use shaping::Area;
 use super::calm::Texture;
 use super::camera::{Camera, Operator, Stage};
 use super::closing::{self, Signature};
-use super::grading::Curve;
 use super::shot::RISE;
 use super::{Footage, Role, Scene, zones};
+use crate::grading::{Curve, SAMPLE_SIDE};
 use crate::looks::crop::Source;
 use crate::looks::shapes::{around, between, centre, moved};
 use crate::looks::sheet::Sheet;
@@ -85,7 +85,8 @@ pub fn choose<'a>(
     let operator =
         Operator { source: source.without_foot(), texture: &texture, is_clip, role, drifts_left: index % 2 == 1 };
     let (area, camera) = stager.full(&operator).unwrap_or_else(|| stager.window(&operator));
-    let curve = if is_clip || source.is_cut_out() { None } else { Curve::lifting(source.picture) };
+    let is_graded = !is_clip && !source.is_cut_out();
+    let curve = is_graded.then(|| source.picture.within(SAMPLE_SIDE, SAMPLE_SIDE)).and_then(Curve::lifting);
     Staging { words: (area.height > 0.0).then_some(area), signature, camera: Some(camera), curve }
 }
 

@@ -2,10 +2,8 @@
 
 use image::DynamicImage;
 
-use crate::Picture;
-
 /// A photo is measured at this size.
-const SAMPLE_SIDE: u32 = 64;
+pub const SAMPLE_SIDE: u32 = 64;
 /// One in so many samples, at each end, may turn black or white.
 const CLIPPED: usize = 200;
 /// How far black and white may move, from 0 to 1.
@@ -24,13 +22,26 @@ const WARMING: [f32; 3] = [0.76, 0.8, 0.86];
 const WARM_GAMMA_MIN: f32 = 0.85;
 /// How much of its shadows returns to black after that.
 const HAZE: f32 = 0.07;
+/// A dull photo's median brightness, what its highlights stay below, and how far they are from its shadows at least.
+const DULL: std::ops::Range<f32> = DIM.start..0.53;
+const DULL_HIGHLIGHTS_MAX: f32 = 0.8;
+const RANGE_MIN: f32 = 0.25;
 
 /// What each value of each channel becomes.
 pub struct Curve([[u8; 256]; 3]);
 
 impl Curve {
-    pub fn lifting(picture: &Picture) -> Option<Self> {
-        let small = picture.within(SAMPLE_SIDE, SAMPLE_SIDE);
+    /// `None` for a photo that is well exposed, meant to be dark, or of one shade.
+    pub fn if_dull(small: DynamicImage) -> Option<Self> {
+        let mut samples = small.to_luma8().into_raw();
+        samples.sort_unstable();
+        let at = |percent: usize| samples.get(samples.len() * percent / 100).map(|value| f32::from(*value) / 255.0);
+        let highlights = at(95)?;
+        let is_dull = DULL.contains(&at(50)?) && highlights < DULL_HIGHLIGHTS_MAX && highlights - at(5)? > RANGE_MIN;
+        is_dull.then_some(small).and_then(Self::lifting)
+    }
+
+    pub fn lifting(small: DynamicImage) -> Option<Self> {
         let spread = |&image::Rgb([red, green, blue]): &image::Rgb<u8>| {
             f32::from(red.max(green).max(blue) - red.min(green).min(blue)) / 255.0
         };
