@@ -259,8 +259,32 @@ fn slide(value: &Value) -> (String, String) {
 }
 
 /// Its number, and its `subject`.
-fn further_photo(value: &Value) -> (Option<u32>, Option<&Value>) {
+fn further_photo(value: &Value) -> Marked<'_> {
     (number(value.get("photo").or(Some(value))), value.get("subject"))
+}
+
+/// A photo's number and its subject.
+type Marked<'a> = (Option<u32>, Option<&'a Value>);
+
+/// The first and the further photos of a post that names a before and an after. Without labels only the result is shown.
+fn compared<'a>(
+    fields: &'a Map<String, Value>,
+    photo: Marked<'a>,
+    card: &Fields,
+) -> Option<(Marked<'a>, Option<Vec<Marked<'a>>>)> {
+    let named = |name: &str| fields.get(name).map(further_photo).filter(|(number, _)| number.is_some());
+    let before = named("before_photo");
+    let after = named("after_photo").or(before.and(Some(photo)))?;
+    let has_list = |name: &&str| fields.get(*name).and_then(Value::as_array).is_some_and(|list| !list.is_empty());
+    let is_labelled = card.contains_key("before")
+        && card.contains_key("after")
+        && !card.contains_key("items")
+        && !card.contains_key("author")
+        && !["slides", "poll"].iter().any(has_list);
+    Some(match before.filter(|_| is_labelled && after.0.is_some()) {
+        Some(before) => (before, Some(vec![after])),
+        None => (after, Some(Vec::new())),
+    })
 }
 
 /// `None` for another object, and for the brief's example.
@@ -303,8 +327,10 @@ pub(super) fn post(fields: &Map<String, Value>) -> Option<Post> {
     let of_points = points.clone().map(|point| (number(point.get("photo")), point.get("subject")));
     let more =
         fields.get("more_photos").and_then(Value::as_array).map(|more| Vec::from_iter(more.iter().map(further_photo)));
-    let of_points = of_points.chain(more.iter().flatten().copied());
-    let subjects = looks::marks(of_points.chain([(photo, fields.get("subject").or(subject_in_card.as_ref()))]));
+    let first = (photo, fields.get("subject").or(subject_in_card.as_ref()));
+    let (first, more) = compared(fields, first, &card).unwrap_or((first, more));
+    let (photo, _) = first;
+    let subjects = looks::marks(of_points.chain(more.iter().flatten().copied()).chain([first]));
     let (slides, slide_photos) = points
         .map(|point| (slide(point), number(point.get("photo"))))
         .filter(|((headline, text), _)| [headline, text].iter().any(|one| one.contains(char::is_alphanumeric)))

@@ -77,7 +77,7 @@ fn unused(post: &Post, name: &str, value: &Value) -> Vec<String> {
         ("shot", Value::Object(_)) => true,
         ("true_from" | "true_until" | "part", _) => true,
         ("basis" | "idea", Value::String(_)) => true,
-        ("more_photos", _) => post.more_photos.is_some(),
+        ("more_photos" | "before_photo" | "after_photo", _) => post.more_photos.is_some(),
         ("source", _) => post.source.is_some() || post.note.is_some(),
         ("photo", _) => post.photo.is_some() && value.as_array().is_none_or(|photos| photos.len() == 1),
         ("slot" | "date" | "day" | "time" | "title" | "text" | "short" | "support", _)

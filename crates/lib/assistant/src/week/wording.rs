@@ -98,7 +98,7 @@ promotion's parts may share one within a week. An earlier week's must make anoth
 - The card's headline goes with the photo and adds to it. A portrait's headline introduces its person. For a picture with its own \
 lettering, write `\"card\": null`.
 - For a collage of 3 or 4 photos of one theme, add `\"more_photos\": [{ \"photo\": 2345, \"subject\": \"…\" }]`; `alt` then describes each. \
-If two really show one thing before and after, `photo` is the before and the after goes there; label them in the card's `before` and `after`.
+If two really show one thing's change, give `before_photo` and `after_photo` in that form, labelled by the card's `before` and `after`.
 ";
 
 pub(super) fn photo_rule(form: Form) -> String {
@@ -143,7 +143,7 @@ photo. The last says how to act, and its `text` the trade and town. Reuse other 
 
 pub(super) const CARD_FIELDS: &str = "\
 - `card`: `headline` (up to 60 characters), `stress` (the word or two of it that matter most) and, only if needed, `text` (up to 80, \
-line breaks are kept), `price` (only the amount) for an offer, `date` and `place` for an event, or `items` (a numbered list of up to 5 \
+line breaks are kept), `price` (amount or discount) for an offer, `date` and `place` for an event, or `items` (a numbered list of up to 5 \
 short lines, so not for hours or prices). A quotation's `headline` is one whole, exact sentence of up to 15 words, and `author` who said them.";
 
 pub(super) const OTHER_FIELDS: &str = "

@@ -251,6 +251,18 @@ fn further_photos_make_a_collage_or_with_labels_a_before_and_after() {
 }
 
 #[test]
+fn a_named_before_comes_first_and_is_never_shown_without_its_label() {
+    let labelled = json!({ "headline": "Two hours", "before": "Before", "after": "After" });
+    let shown = |post: Value| Vec::from_iter(pictures_of(json!({}), json!([post]))[0].slides[0].photos());
+    let before = json!({ "photo": FLOUR, "subject": "10, 10, 60, 60" });
+    for result in ["after_photo", "photo"] {
+        assert_eq!(shown(json!({ result: RYE, "before_photo": before, "card": labelled })), [FLOUR, RYE].map(media));
+    }
+    let unlabelled = json!({ "before_photo": before, "after_photo": RYE, "card": { "headline": "Two hours" } });
+    assert_eq!(shown(unlabelled), [media(RYE)]);
+}
+
+#[test]
 fn a_weeks_third_post_without_a_photo_and_a_long_quotation_go_back() {
     let found = |above: Value, days: [i8; 4]| {
         let quoting = |words: usize| json!({ "headline": "good ".repeat(words), "author": "Jo" });

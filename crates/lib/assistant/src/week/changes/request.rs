@@ -3,6 +3,7 @@
 use domain::assist::Problem;
 use domain::document::post_wish::Wish;
 use domain::id::MediaId;
+use domain::image_cards::Slide;
 
 use super::{Case, KEY, Label, Planned, Shown, Wanted};
 use crate::prompt::fenced;
@@ -126,9 +127,11 @@ impl Week {
         let mut lines = vec![format!("text: {}", cut(shown.caption()))];
         let tags = shown.hashtags();
         lines.extend((!tags.is_empty()).then(|| format!("hashtags: {}", tags.join(" "))));
-        lines.extend(photo(shown.photo).map(|number| format!("photo: {number}")));
+        let is_comparison = shown.slides.first().is_some_and(|slide| slide.template == Slide::BEFORE_AFTER);
+        let (first, further) = if is_comparison { ("before_photo", "after_photo") } else { ("photo", "more_photos") };
+        lines.extend(photo(shown.photo).map(|number| format!("{first}: {number}")));
         let more = shown.more_photos().filter_map(|media| photo(Some(media)));
-        lines.extend(more.map(|number| format!("more_photos: {number}")));
+        lines.extend(more.map(|number| format!("{further}: {number}")));
         lines.extend(shown.card().iter().map(|(id, text)| format!("card {id}: {text}")));
         for ((headline, text), slide) in shown.points().iter().zip(shown.slides.iter().skip(1)) {
             let text = if text.is_empty() { String::new() } else { format!(" | text: {text}") };
