@@ -17,6 +17,9 @@ news-which-days = Welche Tage sind gemeint?
 news-waits = Der Beitrag wartet auf Ihre Antwort: { $question }
 news-quotes-instruction = Er wiederholt Ihre Anweisung „{ $words }“, die nicht für Kunden gedacht ist.
 news-outdated = Hier steht noch „{ $words }“, obwohl Sie die Neuigkeit korrigiert oder entfernt haben.
+wrong-weekday = „{ $weekday }“ passt nicht zum Datum.
+news-words-from = ab { $day }
+news-words-until = bis { $day }
 news-not-permitted = Die Notizen bleiben ungelesen, weil Ihre Rolle die Fakten dieser Persona nicht ändern darf.
 fewest-posts =
     { $count ->

@@ -39,6 +39,11 @@ corrected-stopped =
         [one] Korrigiert. { $count } geplanter Beitrag wartet, bis Sie ihn angesehen haben.
        *[other] Korrigiert. { $count } geplante Beiträge warten, bis Sie sie angesehen haben.
     }
+corrected-removed =
+    { $count ->
+        [one] { $count } Entwurf passt nicht mehr und liegt im Papierkorb.
+       *[other] { $count } Entwürfe passen nicht mehr und liegen im Papierkorb.
+    }
 kind = Art
 words = Wortlaut
 closed-days = Schließtage

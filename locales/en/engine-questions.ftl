@@ -24,6 +24,13 @@ news-waits = It waits for your answer: { $question }
 news-quotes-instruction = It repeats your instruction “{ $words }”, which isn’t meant for customers.
 # $words (String)
 news-outdated = It still says “{ $words }”, although you have corrected or removed its news.
+# $weekday (String)
+wrong-weekday = “{ $weekday }” doesn’t fit its date.
+# These two replace the days in a sentence of the owner’s.
+# $day (String)
+news-words-from = from { $day }
+# $day (String)
+news-words-until = until { $day }
 news-not-permitted = The notes stay unread, because your role can’t change this persona’s facts.
 # $count (Number)
 fewest-posts =

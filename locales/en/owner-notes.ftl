@@ -45,6 +45,12 @@ corrected-stopped =
         [one] Corrected. { $count } scheduled post waits until you’ve looked at it.
        *[other] Corrected. { $count } scheduled posts wait until you’ve looked at them.
     }
+# $count (Number)
+corrected-removed =
+    { $count ->
+        [one] { $count } draft no longer fits and is in the trash.
+       *[other] { $count } drafts no longer fit and are in the trash.
+    }
 kind = Kind
 words = Words
 closed-days = Closed days

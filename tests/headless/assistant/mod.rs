@@ -5,6 +5,7 @@ mod ask_servers;
 mod ask_small_models;
 mod ask_tasks;
 mod campaigns;
+mod corrected_days;
 mod facts;
 mod last_look;
 mod meaning;

@@ -127,8 +127,8 @@ fn a_wrong_last_day_has_one_warning_until_it_is_true_again() {
     post["slot"] = json!(format!("{} 09:00", asked.day(2)));
     let item = json!({ "note": asked.label, "words": words, "kind": "offer", "until": asked.day(5) });
     let id = paste(&scene.laptop, &json!({ "items": [item], "posts": [post] }))["items"][0].take();
-    // the end of the usual week is no day to put into a post
-    scene.ask("correct_item", json!({ "item": id, "days": { "until": asked.day(6) } }));
+    // a week later, the weekday is the same
+    scene.ask("correct_item", json!({ "item": id, "days": { "until": asked.day(12) } }));
     assert_eq!(warnings(&scene).len(), 1, "{:?}", warnings(&scene));
     scene.ask("correct_item", json!({ "item": id, "days": { "until": asked.day(5) } }));
     assert_eq!(json!(warnings(&scene)), json!([]));

@@ -240,6 +240,8 @@ pub struct ItemCorrected {
     pub corrected: Vec<PostId>,
     /// Its posts that were scheduled, and now wait until somebody has looked at them.
     pub stopped: Vec<PostId>,
+    /// Its untouched drafts that no longer fit, and are in the trash.
+    pub removed: Vec<PostId>,
     /// To take it all back, pass each to `undo`, in this order.
     pub undo: Vec<u64>,
 }

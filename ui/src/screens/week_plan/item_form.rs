@@ -21,6 +21,10 @@ const CLOSED_DAY: &str = "item-closed";
 pub fn say_corrected(done: &ItemCorrected, toaster: &Toaster) {
     let t = toaster.texts.owner_notes;
     let said = if done.stopped.is_empty() { t.corrected().to_owned() } else { t.corrected_stopped(done.stopped.len()) };
+    let said = match done.removed.len() {
+        0 => said,
+        count => format!("{said} {}", t.corrected_removed(count)),
+    };
     toaster.done_in_steps(said, &done.undo);
 }
 

@@ -45,8 +45,11 @@ async fn undo(call: &Call, command: Undo) -> Result<(), ApiError> {
     if !stacks.hold(command.undo) {
         return if Box::pin(undo_in_inbox(&call.engine, command.undo)).await? { Ok(()) } else { Err(too_late()) };
     }
+    let mut undone = Vec::new();
     for step in stacks.steps(command.undo) {
-        Box::pin(undo_step(call, &stacks, step)).await?;
+        if !undone.contains(&step) {
+            undone.extend(Box::pin(undo_step(call, &stacks, step)).await?);
+        }
     }
     Ok(())
 }
@@ -68,7 +71,8 @@ pub async fn grouped_undos(engine: &Engine) -> Result<BTreeMap<Key, u64>, ApiErr
     Ok(groups.into_iter().filter_map(|(record, group)| Some((record, *newest.get(&group)?))).collect())
 }
 
-async fn undo_step(call: &Call, stacks: &Stacks, step: u64) -> Result<(), ApiError> {
+/// Returns the other edits that it undid, because they were confirmed together.
+async fn undo_step(call: &Call, stacks: &Stacks, step: u64) -> Result<Vec<u64>, ApiError> {
     // the last batch of an import comes last, so an undo that is interrupted can be repeated
     let known = stacks.undo.iter().find(|known| known.change.undo == step);
     let renaming = stacks.redo.iter().find(|known| known.change.undo == step && known.is_of_persona());
@@ -77,10 +81,10 @@ async fn undo_step(call: &Call, stacks: &Stacks, step: u64) -> Result<(), ApiErr
     }
     let stack = if known.is_some() { &stacks.undo } else { &stacks.redo };
     let others = Box::pin(edits::confirmed_with(&call.engine, stack, step)).await?;
-    for entry in std::iter::once(step).chain(others) {
+    for entry in std::iter::once(step).chain(others.iter().copied()) {
         undo_entry(call, entry).await?;
     }
-    Ok(())
+    Ok(others)
 }
 
 fn too_late() -> ApiError {
@@ -174,6 +178,7 @@ async fn shown(call: &Call, changes: Vec<Known>, subjects: &mut BTreeMap<Key, St
 /// The newest first. A group is listed once, with its newest number, and named after the step that says most.
 fn without_steps(stack: Vec<Known>) -> Vec<Known> {
     let weight = |known: &Known| match known.change.kind {
+        _ if known.is_of_fact => 3,
         ChangeKind::EditPost => 2,
         ChangeKind::AskForChange => 1,
         _ => 0,
@@ -201,6 +206,8 @@ struct Known {
     earlier: Vec<u64>,
     /// The steps of a group are undone and redone together.
     group: Option<u64>,
+    /// The other steps of its group only follow from it.
+    is_of_fact: bool,
 }
 
 impl Known {
@@ -365,7 +372,8 @@ fn known(entry: LoggedChange) -> Option<Known> {
         },
     };
     let change = Change { undo: entry.seq, kind, subject: String::new(), count: entry.count.max(1), at: entry.at };
-    Some(Known { change, about, earlier: Vec::new(), group: entry.group })
+    let is_of_fact = matches!(Type::of_log_name(&entry.name), Some((Type::Fact, _)));
+    Some(Known { change, about, earlier: Vec::new(), group: entry.group, is_of_fact })
 }
 
 #[cfg(test)]

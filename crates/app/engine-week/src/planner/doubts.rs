@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use assistant::week::findings::differing;
-use assistant::week::recheck::{distinct, overlap, shows, stands, words_of};
+use assistant::week::recheck::{distinct, overlap, shows, stands, words_of, wrong_weekdays};
 use contract::ApiError;
 use contract::assistant::Problem;
 use contract::facts::{Contradiction, ContradictionKind};
@@ -63,6 +63,7 @@ impl Doubts {
         let pictured = cards + &captions;
         draft.add_mismatch(&pictured, &mut warnings);
         warnings.extend(draft.outdated(engine, &warnings));
+        draft.add_wrong_weekdays(engine, wrong_weekdays(&statements, day), &mut warnings);
         let waits =
             |reason: String| PlanWarning { why: Why::Note { reason }, words: None, fix: None, confirmed: false };
         warnings.splice(0..0, reasons_to_wait(engine, entry, &draft.texts).await?.into_iter().map(waits));
@@ -194,6 +195,16 @@ impl Current<'_> {
             })
         };
         self.entry.findings().filter_map(warning).collect()
+    }
+
+    /// An edit or a correction may have brought them in since the checks.
+    fn add_wrong_weekdays(&self, engine: &Engine, weekdays: Vec<String>, warnings: &mut Vec<PlanWarning>) {
+        for words in weekdays {
+            if !warnings.iter().filter_map(|other| other.words.as_ref()).any(|other| overlap(other, &words)) {
+                let why = Why::Note { reason: engine.texts().questions.wrong_weekday(&words) };
+                warnings.push(PlanWarning { why, confirmed: self.is_confirmed(&words), words: Some(words), fix: None });
+            }
+        }
     }
 
     /// Whether a last look found this, and it is still there.

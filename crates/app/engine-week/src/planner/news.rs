@@ -15,7 +15,7 @@ use engine_assistant::facts::news::business_name;
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
-use engine_core::errors::bad_field;
+use engine_core::errors::{bad_field, storage};
 use jiff::civil::Date;
 
 use super::news_correction::{correct, remove};
@@ -175,9 +175,15 @@ pub(super) async fn add(
     Ok(saved)
 }
 
-/// The first piece, with the undo of all.
-pub(super) fn together(pieces: Vec<NewsSaved>) -> Result<NewsSaved, ApiError> {
-    let undo = pieces.iter().rev().flat_map(|piece| piece.undo.clone()).collect();
+/// Makes one change of these steps. Returns its number as a list, which is empty if there are none.
+pub(super) async fn one_undo(engine: &Engine, steps: &[u64]) -> Result<Vec<u64>, ApiError> {
+    Ok(Vec::from_iter(engine.store.group_changes(steps).await.map_err(storage)?))
+}
+
+/// The first piece, with one undo for all.
+pub(super) async fn together(engine: &Engine, pieces: Vec<NewsSaved>) -> Result<NewsSaved, ApiError> {
+    let steps = Vec::from_iter(pieces.iter().flat_map(|piece| piece.undo.clone()));
+    let undo = one_undo(engine, &steps).await?;
     Ok(NewsSaved { undo, ..pieces.into_iter().next().ok_or(Reject::NotFound)? })
 }
 
@@ -194,7 +200,7 @@ async fn change(call: &Call, old: &Stored, text: Option<String>, until: Option<D
     let mut undo = Vec::new();
     if news != old.news {
         news.item.read_by = ReadBy::Person;
-        undo = correct(call, old, &news).await?.undo;
+        undo = one_undo(engine, &correct(call, old, &news).await?.undo).await?;
     }
     let item = Stored::read(engine, old.fact.id).await?;
     let post = own_draft(&item.posts(engine).await?, &item.news).map(|entry| entry.post.id);
@@ -225,7 +231,7 @@ async fn save_news(call: &Call, command: SaveNews) -> Result<NewsSaved, ApiError
     check_rights(engine).await?;
     let typed = command.text.unwrap_or_default();
     let sent = day_sent(&typed, today(engine));
-    together(add(call, persona, checked_text(&typed)?, sent, command.until, Reminder::Wanted).await?)
+    together(engine, add(call, persona, checked_text(&typed)?, sent, command.until, Reminder::Wanted).await?).await
 }
 
 #[handler]
@@ -235,5 +241,6 @@ async fn delete_news(call: &Call, command: DeleteNews) -> Result<NewsDeleted, Ap
     let old = Stored::read(engine, command.news).await?;
     check_rights(engine).await?;
     let (remaining, followed) = remove(call, &old).await?;
-    Ok(NewsDeleted { remaining: remaining.first().map(|entry| entry.post.id), undo: followed.undo })
+    let undo = one_undo(engine, &followed.undo).await?;
+    Ok(NewsDeleted { remaining: remaining.first().map(|entry| entry.post.id), undo })
 }

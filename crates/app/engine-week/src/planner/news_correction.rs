@@ -8,7 +8,8 @@ use assistant::shortened;
 use assistant::week::recheck::overlap;
 use contract::ApiError;
 use contract::many::ChangePosts;
-use contract::week_plan::{DiscardPlannedDrafts, KeepPlannedDraft};
+use contract::posts::UnschedulePost;
+use contract::week_plan::{DiscardPlannedDrafts, KeepPlannedDraft, MovePlannedDraft};
 use domain::days::Days;
 use domain::document::draft_checks::Finding;
 use domain::document::fact::Fact;
@@ -17,7 +18,7 @@ use domain::document::planned_draft::{Proposal, Topic};
 use domain::document::{Body as _, Write};
 use domain::id::{DocumentId, PostId};
 use domain::mutation::PostsChange;
-use domain::post::{Draft, PostStatus};
+use domain::post::{Draft, Post, PostStatus};
 use domain::{Mutation, Reject, shown};
 use engine_cards::Reworded;
 use engine_core::dispatch::Call;
@@ -28,7 +29,7 @@ use super::draft_own_words;
 use super::findings::Findings;
 use super::news_items::{Stored, fact_of};
 use super::news_reminder::{first_draft, is_reminder, reminder, reminder_day};
-use super::promotions::misplaced_parts;
+use super::promotions::{Misplaced, misplaced_parts};
 use super::stored::{self, Entry};
 use super::true_days::Named;
 
@@ -40,6 +41,7 @@ const QUOTED_MAX: usize = 200;
 pub(super) struct Followed {
     pub corrected: Vec<PostId>,
     pub stopped: Vec<PostId>,
+    pub removed: Vec<PostId>,
     /// Newest first.
     pub undo: Vec<u64>,
 }
@@ -50,16 +52,29 @@ impl Followed {
     }
 
     /// Makes a scheduled post a draft again.
-    async fn stop(&mut self, call: &Call, post: PostId) -> Result<(), ApiError> {
-        match call.run(ChangePosts { posts: vec![post], change: PostsChange::Unschedule }).await {
-            Ok(changed) => {
-                self.stopped.extend(changed.changed);
-                self.did(changed.undo);
+    #[boxed::boxed]
+    async fn stop(&mut self, call: &Call, post: &Post) -> Result<(), ApiError> {
+        // a change of many posts takes only those that are signed off
+        let stopped = if post.is_planned() {
+            call.run(ChangePosts { posts: vec![post.id], change: PostsChange::Unschedule }).await.map(|done| done.undo)
+        } else {
+            call.run(UnschedulePost { post: post.id }).await.map(|done| done.undo)
+        };
+        match stopped {
+            Ok(undo) => {
+                self.stopped.push(post.id);
+                self.did(undo);
             }
             // it is being sent
             Err(error) if error.reject.is_some() => {}
             Err(error) => return Err(error),
         }
+        Ok(())
+    }
+
+    async fn discard(&mut self, call: &Call, posts: Vec<PostId>) -> Result<(), ApiError> {
+        self.did(call.run(DiscardPlannedDrafts { posts: posts.clone() }).await?.undo);
+        self.removed.extend(posts);
         Ok(())
     }
 }
@@ -72,15 +87,14 @@ pub(super) async fn remove(call: &Call, item: &Stored) -> Result<(Vec<Entry>, Fo
     let (untouched, others): (Vec<Entry>, Vec<Entry>) = all.into_iter().partition(Entry::is_untouched);
     let mut followed = Followed::default();
     if !untouched.is_empty() {
-        let posts = untouched.iter().map(|entry| entry.post.id).collect();
-        followed.did(call.run(DiscardPlannedDrafts { posts }).await?.undo);
+        followed.discard(call, untouched.iter().map(|entry| entry.post.id).collect()).await?;
     }
     for entry in &others {
         if entry.post.status == PostStatus::Published {
             continue;
         }
         if entry.post.schedule.is_some() {
-            followed.stop(call, entry.post.id).await?;
+            followed.stop(call, &entry.post).await?;
         }
         let caption = entry.post.draft.base.words();
         let first_line = caption.lines().find(|line| line.contains(char::is_alphanumeric));
@@ -108,29 +122,24 @@ pub(super) async fn correct(call: &Call, old: &Stored, new: &News) -> Result<Fol
         engine.try_mutate(&write, Note { history: History::Unlisted, ..Note::default() }).await??;
     }
     let mut followed = Followed::default();
-    let rewording = Rewording::new(&old.news, new);
+    let current = Stored::current(engine, old.persona).await?;
+    let others = current.iter().filter(|other| other.fact.id != item).map(|other| &other.news);
+    let rewording = Rewording::new(&old.news, new).beside(others);
+    let mut misplaced = Vec::new();
+    if old.news.item.days != new.item.days && posts.iter().any(|entry| entry.proposal.topic.part.is_some()) {
+        misplaced = misplaced_parts(call, old.persona, item, new).await?;
+    }
     let correction = Correction { call, item, old: &old.news, new, rewording };
     for entry in &posts {
         let result = if is_as_typed(entry) {
             correction.draft_again(entry, &mut followed).await
         } else {
-            correction.amend(entry, &mut followed).await
+            correction.amend(entry, misplaced.iter().find(|part| part.post == entry.post.id), &mut followed).await
         };
         match result {
             // one that is being sent mustn't keep the others from being corrected
             Err(error) if error.reject.is_some() => tracing::warn!(code = ?error.code, "a post didn't follow its item"),
             other => other?,
-        }
-    }
-    if old.news.item.days != new.item.days && posts.iter().any(|entry| entry.proposal.topic.part.is_some()) {
-        for part in misplaced_parts(call, old.persona, item, new).await? {
-            if part.is_scheduled {
-                followed.stop(call, part.post).await?;
-            }
-            if !followed.corrected.contains(&part.post) {
-                followed.corrected.push(part.post);
-            }
-            followed.did(part.follow(call).await?);
         }
     }
     // without a base, because merging two computers' dates word by word would mix them
@@ -177,9 +186,10 @@ impl Correction<'_> {
         let Self { call, item, old, new, rewording } = self;
         let engine = &*call.engine;
         let typed = &entry.proposal.topic.source.text;
+        let day = entry.time.local.date();
         let (text, outdated) = match typed.strip_suffix(&old.text).filter(|_| old.text != new.text) {
             Some(lead_in) => (format!("{lead_in}{}", new.text), BTreeSet::new()),
-            None => (rewording.applied_to(typed), rewording.outdated_in(typed, entry.time.local.date())),
+            None => (rewording.applied_to(typed, day), rewording.outdated_in(typed, day, day)),
         };
         if text == *typed && old.item.days == new.item.days && old.item.closed == new.item.closed {
             return Ok(());
@@ -188,13 +198,13 @@ impl Correction<'_> {
             let eve = |news: &News| Reading::new(news.clone()).reminder_day();
             let day = if eve(old) == eve(new) { eve(new) } else { reminder_day(engine, new) };
             day.map(|day| reminder(engine, *item, new, text, day))
-        } else if text == *typed && entry.time.at > engine.now() && new.holds_on(entry.time.local.date()) {
-            return self.amend(entry, followed).await;
+        } else if text == *typed && entry.time.at > engine.now() && new.holds_on(day) {
+            return self.amend(entry, None, followed).await;
         } else {
             Some(first_draft(engine, *item, new, text))
         };
+        let Some(own) = own else { return followed.discard(call, vec![entry.post.id]).await };
         followed.did(call.run(DiscardPlannedDrafts { posts: vec![entry.post.id] }).await?.undo);
-        let Some(own) = own else { return Ok(()) };
         let drafts = draft_own_words(call, entry.persona, vec![own]).await?;
         followed.did(drafts.undo);
         for post in drafts.posts {
@@ -207,57 +217,83 @@ impl Correction<'_> {
         Ok(())
     }
 
-    /// Replaces what has changed in a post's texts and cards, and holds it for whatever can't be replaced.
+    /// Replaces what has changed in a post's texts and cards, and holds it for whatever can't be replaced. A `misplaced` part
+    /// moves to its new day.
     #[boxed::boxed]
-    async fn amend(&self, entry: &Entry, followed: &mut Followed) -> Result<(), ApiError> {
+    async fn amend(
+        &self,
+        entry: &Entry,
+        misplaced: Option<&Misplaced>,
+        followed: &mut Followed,
+    ) -> Result<(), ApiError> {
         let engine = &*self.call.engine;
         let post = entry.post.id;
+        let to = misplaced.and_then(|part| part.to.as_ref());
+        if misplaced.is_some() && to.is_none() && entry.is_untouched() {
+            return followed.discard(self.call, vec![post]).await;
+        }
         let day = entry.post.schedule.as_ref().unwrap_or(&entry.time).local.date();
+        let new_day = to.map_or(day, |to| to.when.local.date());
         let files = engine.file_texts(&entry.post.draft.images()).await?;
         let texts = Vec::from_iter(shown::texts(&entry.post.draft, &files).into_iter().map(String::from));
         let mut outdated: BTreeSet<String> =
-            texts.iter().flat_map(|text| self.rewording.outdated_in(text, day)).collect();
-        let is_wrong = |text: &&str| self.rewording.applied_to(text) != *text;
-        let wrong = texts.iter().flat_map(|text| text.lines().chain([text.as_str()])).find(is_wrong);
-        if let Some(wrong) = wrong
-            && let Err(error) = self.reword(entry, followed).await
-        {
-            tracing::warn!(code = ?error.code, "a post couldn't be reworded");
-            outdated.insert(wrong.chars().take(QUOTED_MAX).collect());
-        }
+            texts.iter().flat_map(|text| self.rewording.outdated_in(text, day, new_day)).collect();
 
         let mut days = entry.post.draft.days;
         if self.old.item.days != self.new.item.days {
+            let reworded = self.rewording.applied_to(&shown::statements(&entry.post.draft, &files), day);
             // a later last day doesn't make "closed on Sunday" true after Sunday
-            let named = Named::in_draft(engine, &engine.live_post(post).await?.draft, day).await?.certain();
-            days = followed_days(days, self.old.item.days, self.new.item.days, named.until);
+            let named = Named::in_text(&reworded, new_day).certain();
+            days = match to {
+                Some(_) if days == Days::only(day) => Days::only(new_day),
+                Some(to) if named.contains(new_day) => to.days.within(named),
+                Some(to) => to.days,
+                None => followed_days(days, self.old.item.days, self.new.item.days, named.until),
+            };
         }
         let is_asked = self.new.item.question.is_some() && self.old.item.question.is_none();
-        if entry.post.schedule.is_some() && (!outdated.is_empty() || !days.contains(day) || is_asked) {
-            followed.stop(self.call, post).await?;
+        let must_stop = misplaced.is_some() || !outdated.is_empty() || !days.contains(day) || is_asked;
+        // before it is reworded, so that an undo schedules what was signed off
+        if entry.post.schedule.is_some() && must_stop {
+            followed.stop(self.call, &entry.post).await?;
+        }
+
+        let is_wrong = |text: &&str| self.rewording.applied_to(text, day) != *text;
+        let wrong = texts.iter().flat_map(|text| text.lines().chain([text.as_str()])).find(is_wrong);
+        if let Some(wrong) = wrong
+            && let Err(error) = self.reword(entry, day, followed).await
+        {
+            tracing::warn!(code = ?error.code, "a post couldn't be reworded");
+            outdated.insert(wrong.chars().take(QUOTED_MAX).collect());
+            if entry.post.schedule.is_some() && !must_stop {
+                followed.stop(self.call, &entry.post).await?;
+            }
         }
         let carried = entry.findings().cloned().collect();
         self.note(post, carried, &outdated, followed).await?;
 
         let current = engine.live_post(post).await?;
-        let draft = Draft { days, title: self.title(&current.draft.title), ..current.draft.clone() };
-        let is_changed = draft != entry.post.draft;
+        let draft = Draft { days, title: self.title(&current.draft.title, day), ..current.draft.clone() };
+        let is_changed = draft != entry.post.draft || to.is_some();
         if draft != current.draft {
             let edit = Mutation::EditDraft { post, read: current.version, draft, since: None };
             followed.did(engine.mutate(edit).await?.undo());
         }
         followed.corrected.extend(is_changed.then_some(post));
+        if let Some(to) = to {
+            followed.did(self.call.run(MovePlannedDraft { post, when: to.when.clone() }).await?.undo);
+        }
         Ok(())
     }
 
-    fn title(&self, old: &str) -> String {
-        let new = self.rewording.applied_to(old);
+    fn title(&self, old: &str, day: Date) -> String {
+        let new = self.rewording.applied_to(old, day);
         if new == old { new } else { shortened(&new, Draft::TITLE_MAX) }
     }
 
     #[boxed::boxed]
-    async fn reword(&self, entry: &Entry, followed: &mut Followed) -> Result<(), ApiError> {
-        let reword = |text: &str| self.rewording.applied_to(text);
+    async fn reword(&self, entry: &Entry, day: Date, followed: &mut Followed) -> Result<(), ApiError> {
+        let reword = |text: &str| self.rewording.applied_to(text, day);
         let reworded = Reworded::new(self.call, entry.post.id, &reword).await?;
         if !entry.is_edited() {
             // as a proposal, it is no edit of the owner's
@@ -265,8 +301,9 @@ impl Correction<'_> {
             proposal.text = reworded.draft().base.words().chars().take(Proposal::TEXT_MAX).collect();
             proposal.hash = Proposal::hash_of(reworded.draft());
             proposal.topic.item = Some(self.item);
-            proposal.topic.source.title = self.title(&proposal.topic.source.title);
-            proposal.topic.source.text = reword(&proposal.topic.source.text).chars().take(Topic::TEXT_MAX).collect();
+            proposal.topic.source.title = self.title(&proposal.topic.source.title, day);
+            let source = self.rewording.applied_to(&proposal.topic.source.text, self.old.item.written);
+            proposal.topic.source.text = source.chars().take(Topic::TEXT_MAX).collect();
             let mut planned = entry.planned.clone();
             planned.proposals.push(proposal);
             followed.did(entry.save(&self.call.engine, planned).await?);

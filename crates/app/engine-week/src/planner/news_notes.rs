@@ -1,6 +1,6 @@
 //! The commands for the owner's notes and their items.
 
-use assistant::items::{usual_end, with_days};
+use assistant::items::{usual_end, with_days, with_own_days};
 use contract::ApiError;
 use contract::news::{
     AddNote, CorrectItem, DeleteNews, DeleteNote, ItemCorrected, ItemKind, ItemView, ListItemQuestions, ListNotes,
@@ -22,7 +22,7 @@ use engine_core::errors::{bad_field, storage};
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 
-use super::news::{self, Reader, Reminder, checked_text, own_draft};
+use super::news::{self, Reader, Reminder, checked_text, one_undo, own_draft};
 use super::news_correction::{Followed, correct, remove};
 use super::news_items::{Changing, Stored, check_rights, documents, fact_of, instruction_view, today};
 use super::persona_of;
@@ -100,6 +100,19 @@ fn new_words(command: &CorrectItem, old: &str) -> Result<Option<String>, Reject>
     command.text.as_deref().filter(|text| text.trim() != old).map(checked_text).transpose()
 }
 
+/// For the place of other days in an item's words.
+fn spelled(engine: &Engine, days: Days) -> String {
+    let t = engine.texts().questions;
+    let full = |day: Date| engine.texts().reports.full_day(day);
+    match (days.from.map(full), days.until.map(full)) {
+        (Some(from), Some(until)) if from == until => from,
+        (Some(from), Some(until)) => format!("{from} – {until}"),
+        (Some(from), None) => t.news_words_from(&from),
+        (None, Some(until)) => t.news_words_until(&until),
+        (None, None) => String::new(),
+    }
+}
+
 /// What the command makes of an item for customers that is to be of this `kind`.
 async fn corrected(
     call: &Call,
@@ -144,6 +157,9 @@ async fn corrected(
         // an old review may become news
         item.days.until = usual_end(&news.text, &Item { written: reader.today, ..item.clone() });
     }
+    if news.item.kind != Kind::Review && (command.days.is_some() || command.closed.is_some()) {
+        news.text = with_own_days(old, &news, &|days| spelled(&call.engine, days));
+    }
     Ok(news)
 }
 
@@ -154,11 +170,11 @@ async fn correct_news(call: &Call, old: Stored, command: &CorrectItem) -> Result
         return withdraw(call, old, command).await;
     };
     let news = corrected(call, old.persona, &old.news, kind, command).await?;
-    let Followed { corrected, stopped, undo } =
+    let Followed { corrected, stopped, removed, undo } =
         if news == old.news { Followed::default() } else { correct(call, &old, &news).await? };
     let item = Stored::read(engine, old.fact.id).await?;
     let posts = item.posts(engine).await?.len();
-    Ok(ItemCorrected { item: item.view(posts), corrected, stopped, undo })
+    Ok(ItemCorrected { item: item.view(posts), corrected, stopped, removed, undo })
 }
 
 /// Makes news an instruction. None of its posts goes out by itself any more.
@@ -175,9 +191,9 @@ async fn withdraw(call: &Call, old: Stored, command: &CorrectItem) -> Result<Ite
         sets: Settings::default(),
     };
     let (saved, added) = engine.save_document(None, &instruction, None).await?;
-    let (_, Followed { corrected, stopped, mut undo }) = remove(call, &old).await?;
+    let (_, Followed { corrected, stopped, removed, mut undo }) = remove(call, &old).await?;
     undo.extend(added);
-    Ok(ItemCorrected { item: instruction_view(saved.id, old.persona, saved.text), corrected, stopped, undo })
+    Ok(ItemCorrected { item: instruction_view(saved.id, old.persona, saved.text), corrected, stopped, removed, undo })
 }
 
 #[boxed::boxed]
@@ -204,7 +220,7 @@ async fn correct_instruction(
         let (saved, undo) = save_instruction(engine, &old, changed).await?;
         (instruction_view(saved.id, persona, saved.text), undo)
     };
-    Ok(ItemCorrected { item, corrected: Vec::new(), stopped: Vec::new(), undo })
+    Ok(ItemCorrected { item, corrected: Vec::new(), stopped: Vec::new(), removed: Vec::new(), undo })
 }
 
 /// Settings that were read in other words, or for good instead of a few days, no longer hold. An edit can't remove a field, so
@@ -230,15 +246,17 @@ async fn correct_item(call: &Call, command: CorrectItem) -> Result<ItemCorrected
     let engine = &*call.engine;
     check_rights(engine).await?;
     let _alone = engine.state::<Changing>().0.lock().await;
-    if let Some(old) = engine.document::<Instruction>(command.item).await? {
+    let done = if let Some(old) = engine.document::<Instruction>(command.item).await? {
         let persona = persona_of(call, old.text.persona).await?;
         check_days(engine, &command)?;
-        return correct_instruction(call, persona, old, &command).await;
-    }
-    let old = Stored::read(engine, command.item).await?;
-    persona_of(call, Some(old.persona)).await?;
-    check_days(engine, &command)?;
-    correct_news(call, old, &command).await
+        correct_instruction(call, persona, old, &command).await?
+    } else {
+        let old = Stored::read(engine, command.item).await?;
+        persona_of(call, Some(old.persona)).await?;
+        check_days(engine, &command)?;
+        correct_news(call, old, &command).await?
+    };
+    Ok(ItemCorrected { undo: one_undo(engine, &done.undo).await?, ..done })
 }
 
 #[handler]
@@ -294,12 +312,13 @@ async fn post_as_typed(call: &Call, PostAsTyped { id }: PostAsTyped) -> Result<N
         None => vec![post_item(call, Stored::read(engine, id).await?).await?],
     };
     let posts = Vec::from_iter(pieces.iter().filter_map(|piece| piece.post));
-    let mut saved = news::together(pieces)?;
+    let saved = news::together(engine, pieces).await?;
+    let mut steps = saved.undo.clone();
     // no writer replaces a draft that was kept
     for post in posts {
         if stored::find(engine, post).await?.is_some_and(|entry| entry.is_open() && !entry.planned.kept) {
-            saved.undo.splice(0..0, call.run(KeepPlannedDraft { post, kept: true }).await?.undo);
+            steps.extend(call.run(KeepPlannedDraft { post, kept: true }).await?.undo);
         }
     }
-    Ok(saved)
+    Ok(NewsSaved { undo: one_undo(engine, &steps).await?, ..saved })
 }

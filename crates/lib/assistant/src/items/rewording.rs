@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use days::Meaning;
+use days::{Meaning, Mention, Period};
 use domain::days::Days;
 use domain::document::news::News;
 use facts::values::{follows, read};
@@ -25,6 +25,8 @@ pub struct Rewording {
     days: BTreeSet<Date>,
     /// The words that a question was about, if its answer is another day than they name.
     misnamed: Vec<String>,
+    /// The days that other items have too. A post that names one may mean either.
+    shared: BTreeSet<Date>,
 }
 
 enum Change {
@@ -36,7 +38,7 @@ fn is_same(one: &Value, other: &Value) -> bool {
     one.kind() == other.kind() && follows(one, other) && follows(other, one)
 }
 
-fn spelling<'a>(text: &'a str, found: &Fact) -> &'a str {
+pub(super) fn spelling<'a>(text: &'a str, found: &Fact) -> &'a str {
     text.get(found.span.clone()).unwrap_or_default()
 }
 
@@ -46,7 +48,7 @@ fn stands_alone(words: &str, value: &Value) -> bool {
         && read(words, None).iter().any(|one| is_same(&one.value, value))
 }
 
-fn names(value: &Value, day: Date) -> bool {
+pub(super) fn names(value: &Value, day: Date) -> bool {
     match *value {
         Value::Date { month, day: Some(number), ambiguous } => {
             let own = (u32::from(day.month().unsigned_abs()), u32::from(day.day().unsigned_abs()));
@@ -65,6 +67,21 @@ fn told_days(news: &News) -> Days {
     let is_named = |until: Date| read(&news.text, None).iter().any(|found| names(&found.value, until));
     let is_told = |until: &Date| !is_usual_end(&news.item, *until) || is_named(*until);
     Days { until: news.item.days.until.filter(is_told), ..news.item.days }
+}
+
+/// Its first, last and closed days.
+fn own_days(news: &News) -> BTreeSet<Date> {
+    let Days { from, until } = told_days(news);
+    from.into_iter().chain(until).chain(news.item.closed.iter().copied()).collect()
+}
+
+/// What it means, or may mean.
+pub(super) fn periods(mention: &Mention) -> &[Period] {
+    match &mention.meaning {
+        Meaning::Days(period) => std::slice::from_ref(period),
+        Meaning::Unclear(choices) => choices,
+        Meaning::Habit | Meaning::Past => &[],
+    }
 }
 
 fn passages(old: &str, new: &str) -> Vec<(String, String)> {
@@ -140,9 +157,10 @@ fn relative_days(text: &str, day: Date) -> Vec<(&str, BTreeSet<Date>)> {
 }
 
 /// The words for the day `old`, for the day `new`. Another weekday or month is only known in English.
-fn respelled(words: &str, value: &Value, old: Date, new: Date) -> Option<String> {
+pub(super) fn respelled(words: &str, value: &Value, old: Date, new: Date) -> Option<String> {
     let renamed = |words: &str, formats: [&str; 2]| {
-        let mut names = formats.into_iter().map(|format| [old, new].map(|day| day.strftime(format).to_string()));
+        let capitalised = formats.into_iter().map(|format| [old, new].map(|day| day.strftime(format).to_string()));
+        let mut names = capitalised.flat_map(|names| [names.clone(), names.map(|name| name.to_lowercase())]);
         let has = |name: &str| words.split(|letter: char| !letter.is_alphabetic()).any(|word| word == name);
         names.find(|[old, _]| has(old)).map(|[old, new]| words.replacen(&old, &new, 1))
     };
@@ -171,7 +189,7 @@ pub fn restores(old: &News, new: &News, words: &str, day: Date) -> bool {
     let days = Rewording::new(old, new).days;
     // a week later, "this Wednesday" is still wrong
     let means_other_days = relative_days(words, day).iter().any(|(_, ends)| ends.is_disjoint(&days));
-    !means_other_days && (back.applied_to(words) != words || !back.outdated_in(words, day).is_empty())
+    !means_other_days && (back.applied_to(words, day) != words || !back.outdated_in(words, day, day).is_empty())
 }
 
 impl Rewording {
@@ -187,15 +205,21 @@ impl Rewording {
             let ends = [(before.from, now.from), (before.until, now.until)].into_iter().filter(|(old, new)| old != new);
             moved.extend(ends.filter_map(|(old, new)| Some((old?, successor(new)))));
         }
-        let days: BTreeSet<Date> =
-            [now.from, now.until].into_iter().flatten().chain(new.item.closed.iter().copied()).collect();
+        let days = own_days(new);
         Self {
             passages: passages(&old.text, &new.text),
             values: lost_values(&old.text, &new.text),
             misnamed: if is_answered && old.text == new.text { misnamed(old, &days) } else { Vec::new() },
             moved,
             days,
+            shared: BTreeSet::new(),
         }
+    }
+
+    /// It replaces no day that one of the `others` has too.
+    #[must_use]
+    pub fn beside<'a>(self, others: impl IntoIterator<Item = &'a News>) -> Self {
+        Self { shared: others.into_iter().flat_map(own_days).collect(), ..self }
     }
 
     /// `None` if the value, which is spelled as `words`, is still right.
@@ -208,11 +232,31 @@ impl Rewording {
         let of_words = lost.and_then(|(_, new)| new.clone()).filter(|_| stands_alone(words, value));
         // the likelier days of a question may be the answer
         let has_moved = moved.is_some_and(|(old, _)| !self.days.contains(old) || self.days.len() > 1);
-        of_days.or(of_words).map(Change::Replaced).or_else(|| (has_moved || lost.is_some()).then_some(Change::Outdated))
+        let is_shared = moved.is_some_and(|(old, _)| self.shared.contains(old));
+        let replaced = of_days.or(of_words).filter(|_| !is_shared).map(Change::Replaced);
+        replaced.or_else(|| (has_moved || lost.is_some()).then_some(Change::Outdated))
     }
 
-    /// Rewords `text` with the `passages`, and its other parts value by value. Adds the words that stay though they are `outdated`.
-    fn apply(&self, text: &str, passages: &[(String, String)], outdated: &mut BTreeSet<String>) -> String {
+    /// A weekday comes every week, so it is replaced only where its `mention` certainly means a day that has moved.
+    fn change_of_weekday(&self, value: &Value, words: &str, mention: Option<&Mention>) -> Option<Change> {
+        let change = self.change(value, words)?;
+        let Some(mention) = mention else { return Some(Change::Outdated) };
+        let ends = periods(mention).iter().flat_map(|period| [period.from, period.until]).flatten();
+        let meant = BTreeSet::from_iter(ends.filter(|day| names(value, *day)));
+        let has_moved = self.moved.iter().any(|(old, _)| meant.contains(old));
+        let was_in_words = self.values.iter().any(|(old, _)| is_same(old, value));
+        let is_dated = !mention.is_relative && !meant.is_empty();
+        match mention.meaning {
+            Meaning::Days(_) if has_moved && meant.len() == 1 => Some(change),
+            _ if is_dated && !has_moved => None,
+            Meaning::Days(_) | Meaning::Habit | Meaning::Past if !has_moved && !was_in_words => None,
+            _ => Some(Change::Outdated),
+        }
+    }
+
+    /// Rewords a `text` for this `day` with the `passages`, and its other parts value by value. Adds the words that stay though
+    /// they are `outdated`.
+    fn apply(&self, text: &str, day: Date, passages: &[(String, String)], outdated: &mut BTreeSet<String>) -> String {
         if let Some(((old, new), rest)) = passages.split_first() {
             // where the new words only add to the old ones, a text may have them already
             let found = if new.contains(old.as_str()) && text.contains(new.as_str()) { new } else { old };
@@ -222,15 +266,23 @@ impl Rewording {
                 found.ends_with(char::is_alphanumeric) && digits.unwrap_or(after).starts_with(char::is_alphanumeric)
             };
             if text.match_indices(found.as_str()).any(continues) {
-                return self.apply(text, rest, outdated);
+                return self.apply(text, day, rest, outdated);
             }
-            return Vec::from_iter(text.split(found.as_str()).map(|part| self.apply(part, rest, outdated))).join(new);
+            return Vec::from_iter(text.split(found.as_str()).map(|part| self.apply(part, day, rest, outdated)))
+                .join(new);
         }
         let mut reworded = String::new();
         let mut at = 0;
+        let reading = days::read(text, None, day);
         for found in read(text, None) {
             let words = spelling(text, &found);
-            match (self.change(&found.value, words), text.get(at..found.span.start)) {
+            let change = if matches!(found.value, Value::Weekdays(named) if named.is_power_of_two()) {
+                let mention = reading.mentions().iter().find(|mention| mention.span.contains(&found.span.start));
+                self.change_of_weekday(&found.value, words, mention)
+            } else {
+                self.change(&found.value, words)
+            };
+            match (change, text.get(at..found.span.start)) {
                 (Some(Change::Replaced(new)), Some(before)) => {
                     reworded.extend([before, new.as_str()]);
                     at = found.span.end;
@@ -242,20 +294,34 @@ impl Rewording {
         reworded + text.get(at..).unwrap_or_default()
     }
 
-    pub fn applied_to(&self, text: &str) -> String {
-        self.apply(text, &self.passages, &mut BTreeSet::new())
+    /// The `text` was written for this `day`.
+    pub fn applied_to(&self, text: &str, day: Date) -> String {
+        self.apply(text, day, &self.passages, &mut BTreeSet::new())
     }
 
-    /// The words of a `text` for this `day` that the correction makes wrong, and that stay when it is applied.
-    pub fn outdated_in(&self, text: &str, day: Date) -> BTreeSet<String> {
+    /// The words of a `text` for this `day` that are wrong once the correction is applied, if it then goes out on `new_day`.
+    pub fn outdated_in(&self, text: &str, day: Date, new_day: Date) -> BTreeSet<String> {
         let mut outdated = BTreeSet::new();
-        let reworded = self.apply(text, &self.passages, &mut outdated);
+        let reworded = self.apply(text, day, &self.passages, &mut outdated);
         outdated.extend(self.misnamed.iter().filter(|words| reworded.contains(words.as_str())).cloned());
         // "tomorrow" and "this Friday" name a day by the post's own
         let is_gone = |end: &Date| !self.days.contains(end) && self.moved.iter().any(|(old, _)| old == end);
-        if relative_days(text, day).iter().any(|(_, ends)| ends.iter().any(is_gone)) {
-            let wrong = relative_days(&reworded, day).into_iter().filter(|(_, ends)| ends.is_disjoint(&self.days));
-            outdated.extend(wrong.map(|(words, _)| words.to_owned()));
+        let meant = Vec::from_iter(relative_days(text, day).into_iter().flat_map(|(_, ends)| ends));
+        if new_day == day && !meant.iter().any(is_gone) {
+            return outdated;
+        }
+        let kept = meant.into_iter().filter(|end| !is_gone(end) && !self.days.contains(end));
+        let right: BTreeSet<Date> =
+            kept.map(|end| if end == day { new_day } else { end }).chain(self.days.iter().copied()).collect();
+        let is_wrong = |end: &Date| !right.contains(end) && (*end > new_day || is_gone(end));
+        for (words, ends) in relative_days(&reworded, new_day) {
+            outdated.extend((ends.is_disjoint(&right) || ends.iter().any(is_wrong)).then(|| words.to_owned()));
+        }
+        if new_day != day {
+            let reading = days::read(&reworded, None, new_day);
+            let is_unclear = |one: &&Mention| one.is_relative && matches!(one.meaning, Meaning::Unclear(_));
+            let unclear = reading.mentions().iter().filter(is_unclear);
+            outdated.extend(unclear.filter_map(|one| reworded.get(one.span.clone())).map(str::to_owned));
         }
         outdated
     }

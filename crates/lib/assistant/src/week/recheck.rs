@@ -5,6 +5,9 @@
 
 use domain::assist::Problem;
 use facts::values::{follows, read};
+use jiff::civil::Date;
+
+use super::calendar::Calendar;
 
 /// Joins words that are on different lines of one text.
 pub(super) const GAP: &str = " … ";
@@ -55,6 +58,12 @@ pub fn shows(text: &str, words: &str) -> bool {
 /// Whether one warning covers both, because one's words are among the other's.
 pub fn overlap(one: &str, other: &str) -> bool {
     shows(one, other) || shows(other, one)
+}
+
+/// The weekdays of a `text` for this `day` that don't fit their dates, whoever wrote them.
+pub fn wrong_weekdays(text: &str, day: Date) -> Vec<String> {
+    let problems = Calendar::new("", None, None, day).problems(text, false);
+    problems.iter().filter_map(words_of).map(str::to_owned).collect()
 }
 
 /// One problem for each mistake, however many texts, cards and slides repeat it.

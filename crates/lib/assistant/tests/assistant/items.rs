@@ -105,9 +105,9 @@ fn news(text: &str, days: Days) -> News {
 /// The reworded post, and its outdated words.
 fn reworded(old: &News, new: &News, post: &str) -> (String, Vec<String>) {
     let rewording = Rewording::new(old, new);
-    let text = rewording.applied_to(post);
-    assert_eq!(rewording.applied_to(&text), text);
-    (text, Vec::from_iter(rewording.outdated_in(post, march(7))))
+    let text = rewording.applied_to(post, march(7));
+    assert_eq!(rewording.applied_to(&text, march(7)), text);
+    (text, Vec::from_iter(rewording.outdated_in(post, march(7), march(7))))
 }
 
 #[test]
@@ -136,6 +136,32 @@ fn a_corrected_day_is_respelled_and_a_relative_one_is_outdated() {
     let (text, outdated) = reworded(&on(21), &on(22), "Quiz on Thursday, March 21st");
     assert_eq!((text.as_str(), outdated.len()), ("Quiz on Friday, March 22nd", 0));
     assert_eq!(reworded(&on(8), &on(15), "Quiz tomorrow!").1, ["tomorrow"]);
+}
+
+#[test]
+fn a_weekday_is_replaced_only_where_it_means_the_corrected_day() {
+    let on = |day| news("Quiz night", Days::only(march(day)));
+    for post in ["We're closed Monday, March 18.", "Yoga is every Monday."] {
+        assert_eq!(reworded(&on(11), &on(12), post), (post.to_owned(), vec![]));
+    }
+    assert_eq!(reworded(&on(11), &on(12), "Quiz on Monday!"), ("Quiz on Tuesday!".to_owned(), vec![]));
+    let shared = Rewording::new(&on(11), &on(12)).beside([&on(11)]);
+    assert_eq!(shared.applied_to("Closed on March 11", march(7)), "Closed on March 11");
+    assert_eq!(Vec::from_iter(shared.outdated_in("Closed on March 11", march(7), march(7))), ["March 11"]);
+}
+
+#[test]
+fn an_items_words_name_its_corrected_days() {
+    let until = |day| Days { from: None, until: Some(day) };
+    let spelled = |days: Days| format!("until {}", days.until.unwrap());
+    for (words, old, new, expected) in [
+        ("pie £5 until apr 20", date(2030, 4, 20), date(2030, 6, 2), "pie £5 until jun 2"),
+        ("pie £5 until Friday", march(8), march(9), "pie £5 until Saturday"),
+        ("pie £5 until Friday", march(8), march(23), "pie £5 until 2030-03-23"),
+        ("pie £5, tasting on March 12", march(20), march(23), "pie £5, tasting on March 12"),
+    ] {
+        assert_eq!(items::with_own_days(&news(words, until(old)), &news(words, until(new)), &spelled), expected);
+    }
 }
 
 proptest! {

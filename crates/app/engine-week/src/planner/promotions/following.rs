@@ -2,7 +2,7 @@
 
 use assistant::news::Reading;
 use contract::ApiError;
-use contract::week_plan::{DiscardPlannedDrafts, MovePlannedDraft};
+use domain::days::Days;
 use domain::document::news::News;
 use domain::id::{DocumentId, PersonaId, PostId};
 use domain::mutation::When;
@@ -12,30 +12,19 @@ use engine_core::dispatch::Call;
 
 use super::day_of;
 use crate::planner::news_items::today;
-use crate::planner::{Planner, slots, stored};
+use crate::planner::{Planner, slots};
 
-/// What has to become of a part's post.
+/// A part's post that is on the wrong day.
 pub(in crate::planner) struct Misplaced {
     pub post: PostId,
-    pub is_scheduled: bool,
-    is_untouched: bool,
-    /// `None` if the part has no day any more, or its words aren't true then.
-    when: Option<When>,
+    /// `None` if the part has no day any more.
+    pub to: Option<NewPlace>,
 }
 
-impl Misplaced {
-    /// Moves its draft, or else discards an untouched one, whose part is then written again. Returns the undo.
-    pub(in crate::planner) async fn follow(self, call: &Call) -> Result<Option<u64>, ApiError> {
-        let Self { post, when, is_untouched, .. } = self;
-        if stored::find(&call.engine, post).await?.is_none_or(|entry| !entry.is_open()) {
-            return Ok(None);
-        }
-        Ok(match when {
-            Some(when) => call.run(MovePlannedDraft { post, when }).await?.undo,
-            None if is_untouched => call.run(DiscardPlannedDrafts { posts: vec![post] }).await?.undo,
-            None => None,
-        })
-    }
+pub(in crate::planner) struct NewPlace {
+    pub when: When,
+    /// On which the part is true.
+    pub days: Days,
 }
 
 /// The written parts of an item that don't suit the days of its `corrected` news. Drafts in the owner's words are made anew instead.
@@ -70,14 +59,9 @@ pub(in crate::planner) async fn misplaced_parts(
         }
         let usual = |due: &Due| planner.vacant_slot(due.day, entry.time.local.time(), &taken);
         let slot = due.and_then(|due| usual(due).or_else(|| planner.slot_within(due.near, Some(due.day), &taken)));
-        let slot = slot.filter(|slot| entry.post.draft.days.contains(slot.day()));
         taken.extend(slot.as_ref().map(|slot| slot.at));
-        misplaced.push(Misplaced {
-            post: entry.post.id,
-            is_scheduled: entry.post.schedule.is_some(),
-            is_untouched: entry.is_untouched(),
-            when: slot.map(|slot| slot.when),
-        });
+        let to = slot.map(|slot| NewPlace { when: slot.when, days: promotion.true_days(part) });
+        misplaced.push(Misplaced { post: entry.post.id, to });
     }
     Ok(misplaced)
 }
