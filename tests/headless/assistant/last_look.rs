@@ -13,7 +13,7 @@ const RYE: &str = "It is dense and moist, with sunflower and pumpkin seeds.";
 fn planned(scene: &Scene) -> [Value; 2] {
     set_up(&scene.laptop, &["linkedin"]);
     let photos =
-        [1, 2].map(|seed| ada::import(&scene.laptop, "IMG.png", &picture::png(400, 300, seed)).unwrap()["id"].take());
+        [1, 200].map(|seed| ada::import(&scene.laptop, "IMG.png", &picture::png(400, 300, seed)).unwrap()["id"].take());
     let brief = scene.ask("get_week_brief", json!({ "from": next_week() }));
     let number = &list(&brief["photos"]).iter().find(|one| one[1] == photos[0]).unwrap()[0];
     let post = json!({
