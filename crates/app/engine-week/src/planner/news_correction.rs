@@ -211,7 +211,7 @@ impl Correction<'_> {
             if entry.planned.kept {
                 followed.did(call.run(KeepPlannedDraft { post, kept: true }).await?.undo);
             }
-            self.note(post, Vec::new(), &outdated, followed).await?;
+            self.note(post, None, Vec::new(), &outdated, followed).await?;
             followed.corrected.push(post);
         }
         Ok(())
@@ -270,7 +270,7 @@ impl Correction<'_> {
             }
         }
         let carried = entry.findings().cloned().collect();
-        self.note(post, carried, &outdated, followed).await?;
+        self.note(post, Some(new_day), carried, &outdated, followed).await?;
 
         let current = engine.live_post(post).await?;
         let draft = Draft { days, title: self.title(&current.draft.title, day), ..current.draft.clone() };
@@ -316,17 +316,18 @@ impl Correction<'_> {
     }
 
     /// Gives the post's present proposal the findings that are `carried` over, and one for each mistake among the `outdated`
-    /// words. Words that are true again lose theirs.
+    /// words. Words that are true again lose theirs. They are read on its `new_day`, if that is given.
     async fn note(
         &self,
         post: PostId,
+        new_day: Option<Date>,
         mut carried: Vec<Finding>,
         outdated: &BTreeSet<String>,
         followed: &mut Followed,
     ) -> Result<(), ApiError> {
         let engine = &*self.call.engine;
         let Some(entry) = stored::find(engine, post).await? else { return Ok(()) };
-        let day = entry.post.schedule.as_ref().unwrap_or(&entry.time).local.date();
+        let day = new_day.unwrap_or_else(|| entry.post.schedule.as_ref().unwrap_or(&entry.time).local.date());
         let old = self.old;
         let new = self.new;
         let is_true_again =
