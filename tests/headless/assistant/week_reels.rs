@@ -217,7 +217,7 @@ fn a_rendering_reel_is_held_made_once_and_cancelled_with_its_draft() {
     let scene = bakery(&["instagram", "x"]);
     let _gate = Gate::close(&scene.laptop);
     let brief = brief(&scene, next_week());
-    assert!(asks_for(&brief, "one post"));
+    assert!(asks_for(&brief, "one post a week"));
     let mut answer = answer(&brief);
     let second = reel(&brief, 2, "Almond pastry, and then the fruit.", "Almond pastry under slices of poached fruit.");
     answer["posts"].as_array_mut().unwrap().push(second);
@@ -259,7 +259,7 @@ fn the_planner_knows_of_a_reel_that_another_process_has_yet_to_finish() {
     }
     app.end();
 
-    let wants_reel = || asks_for(&ada::ask(&device, "get_week_brief", json!({})), "one post");
+    let wants_reel = || asks_for(&ada::ask(&device, "get_week_brief", json!({})), "one post a week");
     assert!(!wants_reel(), "the week has its Reel");
     ada::ask(&device, "cancel_reel", json!({ "post": post }));
     assert!(wants_reel());
@@ -338,8 +338,8 @@ fn without_a_model_a_described_group_is_the_weeks_reel() {
         json!([described["post"], ["The first plum cakes are out.", "They are still warm.", ""]])
     );
     add_photos(&scene, 0..4);
-    assert!(!asks_for(&scene.ask("get_week_brief", json!({})), "one post"), "the week has its Reel");
-    assert!(asks_for(&brief(&scene, next_week() + 7.days()), "one post"));
+    assert!(!asks_for(&scene.ask("get_week_brief", json!({})), "one post a week"), "the week has its Reel");
+    assert!(asks_for(&brief(&scene, next_week() + 7.days()), "one post a week"));
 }
 
 #[test]
