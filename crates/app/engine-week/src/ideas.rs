@@ -15,7 +15,7 @@ use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use engine_planning::ideas::board;
 
-use crate::planner::persona_of;
+use crate::persona::persona_of;
 
 /// After this, an idea for the season is out of date, unless it is ticked.
 const SEASON_S: i64 = 42 * DAY_S;

@@ -7,6 +7,7 @@ mod chat_marks;
 pub mod dates;
 mod ideas;
 mod last_week;
+mod persona;
 mod photo_groups;
 pub mod photos;
 mod planner;

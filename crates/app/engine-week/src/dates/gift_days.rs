@@ -17,7 +17,7 @@ use jiff::ToSpan as _;
 use jiff::civil::Date;
 
 use super::holidays::{country, next_days, save};
-use crate::planner::persona_of;
+use crate::persona::persona_of;
 
 const AHEAD_DAYS: i32 = 42;
 /// An older note that names the day was about another year's.

@@ -15,7 +15,7 @@ use engine_planning::dates::{calendars_of, holiday_choice};
 use jiff::ToSpan as _;
 
 use super::calendars;
-use crate::planner::persona_of;
+use crate::persona::persona_of;
 
 async fn audiences(engine: &Engine, persona: PersonaId) -> Result<Vec<Audience>, ApiError> {
     let all = engine.documents::<Audience>().await?.into_iter().map(|one| one.text);

@@ -24,7 +24,7 @@ use super::event_facts::day_in;
 use super::holidays::home_zone;
 use super::notes;
 use super::subscription::Subscription;
-use crate::planner::persona_of;
+use crate::persona::persona_of;
 use crate::shared_id;
 
 /// The persona's calendar that an import is a newer copy of. A file never takes a subscription's place unasked.

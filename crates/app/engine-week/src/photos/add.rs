@@ -27,7 +27,7 @@ use jiff::Timestamp;
 use super::commit::commit;
 use super::scan::{Found, Listing};
 use super::taken;
-use crate::planner::persona_of;
+use crate::persona::persona_of;
 
 /// Photos that are in memory at once.
 const AT_ONCE: usize = 2;

@@ -27,7 +27,7 @@ use sha2::{Digest, Sha256};
 use super::add::{check_right, read_files};
 use super::commit::commit;
 use super::scan::{Found, Listing};
-use crate::planner::persona_of;
+use crate::persona::persona_of;
 
 const PAUSE: Duration = Duration::from_secs(20);
 /// Added to the pause for each file, so that a large folder takes no larger share of the processor.

@@ -70,7 +70,6 @@ use domain::network::options::{self, OptionProblem, Options};
 use domain::post::{Content, Draft, Post, Target};
 use domain::text::Rule;
 use domain::{Key, Record, Reject};
-use engine_assistant::ai::bad_request;
 use engine_assistant::ai::jobs::Job;
 use engine_assistant::ai::model::Model;
 use engine_assistant::ai::told;
@@ -87,6 +86,7 @@ pub use self::import::import_plan;
 pub use self::own::{OwnKind, OwnWords, draft_own_words};
 pub use self::reminder::remind;
 use self::stored::{Entry, Times};
+use crate::persona::persona_of;
 
 /// A topic or a photo is used again only after this long.
 const REST_S: i64 = 21 * DAY_S;
@@ -331,19 +331,6 @@ pub async fn draft_about(
     // it has no slot
     let variation = local.date().day_of_year().unsigned_abs();
     Ok(Some(planner.draft(topic, written, photo, variation, &[]).await?.0))
-}
-
-/// The persona that was named, or that the call is for, or the only one.
-pub(crate) async fn persona_of(call: &Call, named: Option<PersonaId>) -> Result<PersonaId, ApiError> {
-    if let Some(persona) = named.or(call.persona()) {
-        return call.for_persona(Some(persona)).await.map(|_| persona);
-    }
-    let mut personas = call.engine.store.personas().await.map_err(storage)?;
-    personas.retain(|persona| !persona.deleted);
-    match personas.as_slice() {
-        [only] => Ok(only.id),
-        _ => Err(bad_request("Name the `persona` to plan for.")),
-    }
 }
 
 fn check_accounts(call: &Call, accounts: &[AccountId]) -> Result<(), ApiError> {

@@ -29,7 +29,7 @@ use jiff::civil::{Date, date};
 use jiff::tz::TimeZone;
 
 use self::bank::Bank;
-use crate::planner::persona_of;
+use crate::persona::persona_of;
 
 const PER_WEEK: usize = 3;
 /// A product isn't asked about again for this many weeks.

@@ -26,18 +26,20 @@ pub fn is_long(content: &Content<'_>) -> bool {
     leading(content).is_some_and(|(_, paragraphs)| is_sentence(&paragraphs.join(" ")))
 }
 
+/// Each line has the opening and the closing mark, and then the languages that use them.
+const QUOTATION_MARKS: &str = include_str!("quotation-marks.txt");
+
 /// Within the quotation marks of this language, unless it starts with its own.
 fn quoted(paragraphs: &[String], language: &str) -> Vec<String> {
-    let (opening, closing) = match language.split('-').next().unwrap_or_default() {
-        "de" | "cs" | "sk" | "bg" => ("„", "“"),
-        "pl" | "hu" | "ro" => ("„", "”"),
-        "fr" => ("«\u{a0}", "\u{a0}»"),
-        "es" | "it" | "ru" | "uk" | "el" | "ar" | "fa" => ("«", "»"),
-        "ja" => ("「", "」"),
+    let language = language.split('-').next().unwrap_or_default();
+    let mut rows = QUOTATION_MARKS.lines().map(|line| Vec::from_iter(line.split(' ')));
+    let own = rows.clone().find(|row| row.contains(&language));
+    let (opening, closing) = match own.as_deref() {
+        Some(&[opening, closing, ..]) => (opening, closing),
         _ => ("“", "”"),
     };
     let text = paragraphs.join("\n");
-    if text.starts_with(['"', '“', '”', '„', '«', '»', '「']) {
+    if text.starts_with(['"', '“']) || rows.any(|row| row.iter().take(2).any(|mark| text.starts_with(mark))) {
         return paragraphs.to_vec();
     }
     format!("{opening}{text}{closing}").lines().map(str::to_owned).collect()
