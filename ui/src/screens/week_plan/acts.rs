@@ -23,6 +23,12 @@ pub struct Acts {
     pub run: Callback<(PostId, Act)>,
 }
 
+/// Puts the caret into the editor that is open.
+fn focus_text() {
+    let text = platform::document().and_then(|page| page.query_selector("#calendar-panel textarea[data-part]").ok()?);
+    text.iter().for_each(platform::focus_in_place);
+}
+
 #[hook]
 pub fn use_acts(panel: &Panel, select: Callback<PostId>, ondiscard: Callback<PlannedDraftView>) -> Acts {
     let (texts, _, toaster) = use_frame();
@@ -45,6 +51,11 @@ pub fn use_acts(panel: &Panel, select: Callback<PostId>, ondiscard: Callback<Pla
                 if clients.state(post).is_none_or(|state| state == ClientState::NotSent) {
                     write_in(post);
                 }
+                open.emit(post);
+            }
+            (Act::Write, _) if opened == Some(post) => focus_text(),
+            (Act::Write, _) => {
+                write_in(post);
                 open.emit(post);
             }
             (Act::Reschedule, _) => {

@@ -41,6 +41,8 @@ pub enum Act {
     Keep,
     /// Opens the side editor.
     Edit,
+    /// Opens the side editor with the caret in the text.
+    Write,
     /// Opens the side editor at its time.
     Reschedule,
     /// Opens "Ask for a change".
@@ -192,7 +194,8 @@ pub fn Card(props: &Props) -> Html {
     let items = menu(props, &pictures, add_story.clone(), toaster);
     let edit = Bound::new(Cmd::Own(&EDIT), move || type_caption(post)).titled(texts.post_tile.edit_caption());
     let add_story = add_story.map(|run| Bound { cmd: Cmd::Own(&STORY), run, title: None });
-    let commands = (may_edit && !draft.is_story).then_some(edit).into_iter().chain(add_story);
+    let onwrite = props.may_confirm.then(|| props.act.reform(move |()| (post, Act::Write)));
+    let commands = ((may_edit || onwrite.is_some()) && !draft.is_story).then_some(edit).into_iter().chain(add_story);
     use_commands(commands.filter(|_| props.is_current).collect());
 
     let checks = props.checks.as_ref();
@@ -232,7 +235,7 @@ pub fn Card(props: &Props) -> Html {
     };
     let captions = captions.into_iter().map(|(place, text)| {
         html! {
-            <Caption key={format!("{place:?}")} {post} {place} text={text.to_owned()} may_edit={may_edit && stored.is_some()}>
+            <Caption key={format!("{place:?}")} {post} {place} text={text.to_owned()} may_edit={may_edit && stored.is_some()} onopen={onwrite.clone()}>
                 { marked(text, &wrong) }
             </Caption>
         }

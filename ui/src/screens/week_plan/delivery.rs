@@ -167,7 +167,8 @@ fn schedule_label(ready: &[PlannedDraftView], texts: &'static Texts) -> String {
 /// Names what scheduling leaves out, and leads there: the first post to fix, the first to keep, and each Reel that is being made.
 fn left_out(scheduling: &Scheduling, clients: &ClientMarks, texts: &'static Texts, clock: &Clock) -> Html {
     let t = &texts.week_bar;
-    let (reels, others): (Vec<_>, Vec<_>) = scheduling.held.iter().partition(|(_, held)| held.hold == Hold::Rendering);
+    let counted = scheduling.held.iter().filter(|(draft, held)| !scheduling.follows_post(draft, held));
+    let (reels, others): (Vec<_>, Vec<_>) = counted.partition(|(_, held)| held.hold == Hold::Rendering);
     let (to_keep, to_fix): (Vec<_>, Vec<_>) =
         others.into_iter().partition(|(_, held)| held.hold == Hold::StartingPoint);
     let button = |(index, (draft, held)): (usize, &(PlannedDraftView, HeldDraft))| {
@@ -306,7 +307,7 @@ pub fn DeliveryBar(props: &Props) -> Html {
                     }
                     if is_done {
                         if to_go > 0 { <p id="plan-outcome" class="row"><Glyph icon={Icon::Check} />{ outcome }</p> }
-                        if let Some(scheduling) = scheduling.undo { <super::undo::UndoLast {scheduling} /> }
+                        if let Some(scheduling) = scheduling.undo { <super::undo::UndoScheduling {scheduling} /> }
                         if has_team && in_review > 0 { <To route={Route::Approvals} class="btn">{ texts.approvals.title() }</To> }
                         if manual.is_some() { <SaveWeekButton persona={props.persona} {days} /><WeekButton {days} compact=true /> }
                     } else if props.may_edit {

@@ -74,7 +74,11 @@ fn state_mark(post: PostId, props: &Props, texts: &'static Texts) -> Option<Mark
             Mark { class: "scheduled", icon: Icon::Check, words: t.scheduled() }
         });
     }
-    match scheduling.held.iter().find(|(_, held)| held.post == post).map(|(_, held)| held.hold) {
+    let found = scheduling.held.iter().find(|(_, held)| held.post == post);
+    if found.is_some_and(|(draft, held)| scheduling.follows_post(draft, held)) {
+        return Some(waiting(t.not_ready()));
+    }
+    match found.map(|(_, held)| held.hold) {
         Some(Hold::Rendering) => Some(waiting(t.not_ready())),
         Some(Hold::Client | Hold::Warning | Hold::StartingPoint | Hold::Rule) => Some(held(t.held())),
         None => scheduling.changing.iter().any(|one| one.post == post).then(|| waiting(t.not_ready())),

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use contract::ApiError;
 use contract::posts::SignOff;
 use contract::week_plan::{PlannedDraftView, PlannedDraftsScheduled, SchedulePlannedDrafts};
-use contract::week_schedule::{HeldDraft, NeedsSendoff, UnconfirmedPost, WeekSchedule};
+use contract::week_schedule::{HeldDraft, Hold, NeedsSendoff, UnconfirmedPost, WeekSchedule};
 use domain::id::{PersonaId, PostId};
 use domain::mutation::When;
 use ui_state::screens::week_plan::period::Period;
@@ -56,6 +56,17 @@ pub struct Scheduling {
     pub error: Option<ApiError>,
     pub run: Callback<()>,
     pub confirm: Callback<()>,
+}
+
+impl Scheduling {
+    /// Whether this is a Story that can't be scheduled because its post waits for something.
+    pub fn follows_post(&self, draft: &PlannedDraftView, held: &HeldDraft) -> bool {
+        let mut drafts = self.held.iter().map(|(draft, _)| draft).chain(&self.changing);
+        let waits = |post: PostId| {
+            self.unconfirmed.contains(&post) || self.in_review.contains(&post) || drafts.any(|one| one.post == post)
+        };
+        held.hold == Hold::Rule && draft.story_of.is_some_and(waits)
+    }
 }
 
 /// A post that is refused doesn't hold up the others. Returns the refused ones.

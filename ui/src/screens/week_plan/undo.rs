@@ -1,4 +1,4 @@
-//! The week bar's Undo. It undoes the last change, like Z, and names it.
+//! The week bar's Undo. It is there while scheduling is the last change, so it does the same as Z.
 
 use contract::changes::ListChanges;
 use yew::prelude::*;
@@ -14,16 +14,14 @@ pub struct Props {
 }
 
 #[component]
-pub fn UndoLast(props: &Props) -> Html {
+pub fn UndoScheduling(props: &Props) -> Html {
     let (t, _, toaster) = use_frame();
     let changes = use_query(ListChanges {}).data.unwrap_or_default();
-    let Some(last) = changes.undo.first() else { return Html::default() };
-    let undo = last.undo;
-    let name = if undo == props.scheduling {
-        t.missed.undo_scheduling().to_owned()
-    } else {
-        t.frame.undo_that(&t.frame.change(last.kind, &last.subject, last.count))
-    };
+    let undo = props.scheduling;
+    if changes.undo.first().is_none_or(|last| last.undo != undo) {
+        return Html::default();
+    }
+    let name = t.missed.undo_scheduling();
     let onclick = Callback::from(move |_: MouseEvent| toaster.undo(undo));
-    html! { <Button id="plan-undo" look={Look::Quiet} title={name.clone()} {onclick}><span class="cut">{ name }</span></Button> }
+    html! { <Button id="plan-undo" look={Look::Quiet} title={name} {onclick}><span class="cut">{ name }</span></Button> }
 }

@@ -3,7 +3,7 @@
 use contract::accounts::ListAccounts;
 use contract::models::ModelFault;
 use contract::news::ListNotes;
-use contract::week_brief::{PieceDrafted, WeekImported};
+use contract::week_brief::{NextWeek, PieceDrafted, WeekImported};
 use contract::week_plan::{
     CancelDraftWeek, DraftWeek, DraftedBy, PlanRun, PlanStep, PlannedDraftView, ShortContext, Shortfall,
 };
@@ -397,6 +397,12 @@ pub fn use_writing(
     // an undo takes the drafts away, and then the remarks no longer hold
     let is_written = |post: &PostId| all.iter().any(|draft| draft.post == *post && draft.model.is_some());
     let imported = answer.imported.as_ref().filter(|done| done.added.is_empty() || done.added.iter().any(is_written));
+    let is_in_view =
+        |next: NextWeek| next.from <= period.last && period.first < moved(next.from, WEEK_DAYS * i32::from(next.weeks));
+    let imported = imported.filter(|done| match done.next {
+        Some(next) => is_in_view(next),
+        None => done.added.is_empty() || drafts.iter().any(|draft| done.added.contains(&draft.post)),
+    });
     let reports = html! {
         <>
             { stopped.unwrap_or_default() }

@@ -117,6 +117,8 @@ pub struct Props {
     pub place: Place,
     pub text: AttrValue,
     pub may_edit: bool,
+    /// Opens the editor, for a text that isn't changed in place.
+    pub onopen: Option<Callback<()>>,
     /// The text with its marks.
     pub children: Html,
 }
@@ -155,10 +157,11 @@ pub fn Caption(props: &Props) -> Html {
     }
     let end_of_words = utf16_length(closing::split(&props.text).0);
     let start = move |event: MouseEvent| Some(clicked_offset(&event).unwrap_or(end_of_words));
-    let onclick = props.may_edit.then(|| set_caret.reform(start));
+    let open = props.onopen.as_ref().map(|open| open.reform(|_: MouseEvent| ()));
+    let onclick = props.may_edit.then(|| set_caret.reform(start)).or(open);
     let is_empty = props.text.trim().is_empty();
     html! {
-        <p class={classes!("planned-text", props.may_edit.then_some("editable"), is_empty.then_some("muted"))} dir="auto" {onclick}>
+        <p class={classes!("planned-text", onclick.is_some().then_some("editable"), is_empty.then_some("muted"))} dir="auto" onclick={onclick.clone()}>
             if is_empty && props.may_edit { { texts.post_tile.empty_caption() } } else { { props.children.clone() } }
         </p>
     }
