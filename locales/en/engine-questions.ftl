@@ -23,7 +23,13 @@ news-waits = It waits for your answer: { $question }
 # $words (String)
 news-quotes-instruction = It repeats your instruction “{ $words }”, which isn’t meant for customers.
 # $words (String)
-news-outdated = It still says “{ $words }”, although you have corrected or removed its news.
+news-outdated = It still says “{ $words }”, although you have corrected its news.
+# $words (String)
+news-day-changed = The day has changed, but it still says “{ $words }”. Edit it or ask for a change.
+# $words (String)
+news-corrected = Its news now says “{ $words }”. Check that the text and the pictures agree.
+# $words (String)
+news-removed = You removed its news “{ $words }”. Discard the post, ask for a change or confirm that it is still true.
 # $weekday (String)
 wrong-weekday = “{ $weekday }” doesn’t fit its date.
 # These two replace the days in a sentence of the owner’s.

@@ -122,3 +122,15 @@ fn one_undo_takes_back_a_note_that_was_posted_as_typed() {
     assert!(drafts(&laptop).is_empty());
     assert_eq!(ask(&laptop, "list_notes", json!({})), json!({ "notes": [note], "items": [] }));
 }
+
+#[test]
+fn a_date_stays_beside_a_relative_day_that_its_successor_would_make_false() {
+    let (laptop, item, parts) = promoted();
+    let words = "Tomorrow, Jan 12, is the last day for soup and a roll.";
+    correct(&laptop, &item, 11, 12);
+    edit(&laptop, &parts[1], words);
+    correct(&laptop, &item, 11, 24);
+    let start = drafts(&laptop).into_iter().find(|draft| draft["post"] == parts[1]["post"]).unwrap();
+    assert!(start["text"] == words && !is_ready(&start), "{start}");
+    assert!(ask(&laptop, "list_plan_warnings", json!({})).to_string().contains("The day has changed"));
+}

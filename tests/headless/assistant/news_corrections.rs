@@ -143,3 +143,45 @@ fn the_newest_change_is_the_correction_itself() {
     let newest = scene.ask("list_changes", json!({}))["undo"][0].take();
     assert_eq!(json!([newest["kind"], newest["undo"]]), json!(["edit_document", corrected["undo"][0]]));
 }
+
+fn can_be_scheduled(scene: &Scene) -> bool {
+    schedule(&scene.laptop, &drafts(&scene.laptop))["scheduled"] != json!([])
+}
+
+#[test]
+fn other_words_stop_and_hold_a_post_until_it_is_edited_or_confirmed() {
+    for is_confirmed in [false, true] {
+        let scene = midweek();
+        let (_, item) = offered(&scene);
+        let week = drafts(&scene.laptop);
+        edit(&scene.laptop, &week[0], "Our plum slice is £3.20 each.");
+        assert!(can_be_scheduled(&scene));
+        let correct = |text: &str| scene.ask("correct_item", json!({ "item": item, "text": text }));
+        assert_eq!(correct("Plum slice: £3.20, for a while!")["stopped"], json!([]));
+        assert_eq!(correct("plum slice £3.20 per pair for a while")["stopped"], json!([week[0]["post"]]));
+        let words = "plum slice £3.40 per pair for a while";
+        correct(words);
+        assert!(warnings(&scene)[0]["why"]["reason"].as_str().unwrap().contains(words));
+        assert!(!can_be_scheduled(&scene));
+        if is_confirmed {
+            scene.ask("confirm_plan_warning", json!({ "post": week[0]["post"], "words": words, "confirmed": true }));
+        } else {
+            edit(&scene.laptop, &week[0], "Our plum slice is £3.40 per pair.");
+        }
+        assert!(can_be_scheduled(&scene), "{:?}", warnings(&scene));
+    }
+}
+
+#[test]
+fn the_hold_of_a_removed_item_outlasts_an_edit() {
+    let scene = midweek();
+    let (_, item) = offered(&scene);
+    let draft = drafts(&scene.laptop).remove(0);
+    edit(&scene.laptop, &draft, "Good morning!\nOur plum slice is £3.20.");
+    scene.ask("delete_note", json!({ "id": item }));
+    edit(&scene.laptop, &draft, "Our plum slice is £3.20.");
+    assert!(warnings(&scene)[0]["why"]["reason"].as_str().unwrap().contains("removed"));
+    assert!(!can_be_scheduled(&scene));
+    scene.ask("confirm_plan_warning", json!({ "post": draft["post"], "words": OFFER, "confirmed": true }));
+    assert!(can_be_scheduled(&scene));
+}

@@ -18,6 +18,7 @@ use engine_assistant::facts::confirmed::{Quotation, settles};
 use engine_assistant::facts::{fact_conflicts_on, without_news};
 use engine_core::engine::Engine;
 
+use super::news_hold::Hold;
 use super::news_items::reasons_to_wait;
 use super::stored::Entry;
 
@@ -64,6 +65,7 @@ impl Doubts {
         draft.add_mismatch(&pictured, &mut warnings);
         warnings.extend(draft.outdated(engine, &warnings));
         draft.add_wrong_weekdays(engine, wrong_weekdays(&statements, day), &mut warnings);
+        warnings.extend(Hold::warning(engine, entry, files));
         let waits =
             |reason: String| PlanWarning { why: Why::Note { reason }, words: None, fix: None, confirmed: false };
         warnings.splice(0..0, reasons_to_wait(engine, entry, &draft.texts).await?.into_iter().map(waits));
@@ -184,11 +186,17 @@ impl Current<'_> {
 
     /// The words that couldn't follow a correction of its item, unless one of the `others` is about them.
     fn outdated(&self, engine: &Engine, others: &[PlanWarning]) -> Vec<PlanWarning> {
+        let t = engine.texts().questions;
+        let reason = |words: &str| {
+            let reading = days::read(words, None, self.entry.time.local.date());
+            let is_relative = reading.mentions().iter().any(|mention| mention.is_relative);
+            if is_relative { t.news_day_changed(words) } else { t.news_outdated(words) }
+        };
         let warning = |finding: &Finding| {
             let Finding::Outdated { words } = finding else { return None };
             let is_listed = others.iter().any(|other| other.words.as_ref() == Some(words));
             (self.shows(words) && !is_listed).then(|| PlanWarning {
-                why: Why::Note { reason: engine.texts().questions.news_outdated(words) },
+                why: Why::Note { reason: reason(words) },
                 words: Some(words.clone()),
                 fix: None,
                 confirmed: self.is_confirmed(words),

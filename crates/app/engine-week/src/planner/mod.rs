@@ -24,6 +24,7 @@ mod name;
 mod new_account;
 mod news;
 mod news_correction;
+mod news_hold;
 mod news_import;
 mod news_items;
 mod news_notes;

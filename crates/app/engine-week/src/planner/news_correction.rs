@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use assistant::items::{Rewording, restores};
+use assistant::items::{Rewording, restores, says_the_same};
 use assistant::news::Reading;
 use assistant::shortened;
 use assistant::week::recheck::overlap;
@@ -27,6 +27,7 @@ use jiff::civil::Date;
 
 use super::draft_own_words;
 use super::findings::Findings;
+use super::news_hold::Hold;
 use super::news_items::{Stored, fact_of};
 use super::news_reminder::{first_draft, is_reminder, reminder, reminder_day};
 use super::promotions::{Misplaced, misplaced_parts};
@@ -96,10 +97,7 @@ pub(super) async fn remove(call: &Call, item: &Stored) -> Result<(Vec<Entry>, Fo
         if entry.post.schedule.is_some() {
             followed.stop(call, &entry.post).await?;
         }
-        let caption = entry.post.draft.base.words();
-        let first_line = caption.lines().find(|line| line.contains(char::is_alphanumeric));
-        let outdated = Vec::from_iter(first_line.map(|line| Finding::Outdated { words: shortened(line, QUOTED_MAX) }));
-        followed.did(Findings::of(entry).add(engine, outdated).await?);
+        followed.did(Hold::Removed.put_on(engine, entry, &item.news.text).await?);
     }
     followed.did(engine.delete_document::<Fact>(item.fact.id).await?.undo);
     Ok((others, followed))
@@ -241,7 +239,7 @@ impl Correction<'_> {
 
         let mut days = entry.post.draft.days;
         if self.old.item.days != self.new.item.days {
-            let reworded = self.rewording.applied_to(&shown::statements(&entry.post.draft, &files), day);
+            let reworded = self.rewording.moved_to(&shown::statements(&entry.post.draft, &files), day, new_day);
             // a later last day doesn't make "closed on Sunday" true after Sunday
             let named = Named::in_text(&reworded, new_day).certain();
             days = match to {
@@ -252,16 +250,17 @@ impl Correction<'_> {
             };
         }
         let is_asked = self.new.item.question.is_some() && self.old.item.question.is_none();
-        let must_stop = misplaced.is_some() || !outdated.is_empty() || !days.contains(day) || is_asked;
+        let is_held = !says_the_same(self.old, self.new) || Hold::Corrected.open(entry, &files).is_some();
+        let must_stop = misplaced.is_some() || !outdated.is_empty() || !days.contains(day) || is_asked || is_held;
         // before it is reworded, so that an undo schedules what was signed off
         if entry.post.schedule.is_some() && must_stop {
             followed.stop(self.call, &entry.post).await?;
         }
 
-        let is_wrong = |text: &&str| self.rewording.applied_to(text, day) != *text;
+        let is_wrong = |text: &&str| self.rewording.moved_to(text, day, new_day) != *text;
         let wrong = texts.iter().flat_map(|text| text.lines().chain([text.as_str()])).find(is_wrong);
         if let Some(wrong) = wrong
-            && let Err(error) = self.reword(entry, day, followed).await
+            && let Err(error) = self.reword(entry, day, new_day, followed).await
         {
             tracing::warn!(code = ?error.code, "a post couldn't be reworded");
             outdated.insert(wrong.chars().take(QUOTED_MAX).collect());
@@ -271,9 +270,12 @@ impl Correction<'_> {
         }
         let carried = entry.findings().cloned().collect();
         self.note(post, Some(new_day), carried, &outdated, followed).await?;
+        if is_held && let Some(reworded) = stored::find(engine, post).await? {
+            followed.did(Hold::Corrected.put_on(engine, &reworded, &self.new.text).await?);
+        }
 
         let current = engine.live_post(post).await?;
-        let draft = Draft { days, title: self.title(&current.draft.title, day), ..current.draft.clone() };
+        let draft = Draft { days, title: self.title(&current.draft.title, day, new_day), ..current.draft.clone() };
         let is_changed = draft != entry.post.draft || to.is_some();
         if draft != current.draft {
             let edit = Mutation::EditDraft { post, read: current.version, draft, since: None };
@@ -286,14 +288,14 @@ impl Correction<'_> {
         Ok(())
     }
 
-    fn title(&self, old: &str, day: Date) -> String {
-        let new = self.rewording.applied_to(old, day);
+    fn title(&self, old: &str, day: Date, new_day: Date) -> String {
+        let new = self.rewording.moved_to(old, day, new_day);
         if new == old { new } else { shortened(&new, Draft::TITLE_MAX) }
     }
 
     #[boxed::boxed]
-    async fn reword(&self, entry: &Entry, day: Date, followed: &mut Followed) -> Result<(), ApiError> {
-        let reword = |text: &str| self.rewording.applied_to(text, day);
+    async fn reword(&self, entry: &Entry, day: Date, new_day: Date, followed: &mut Followed) -> Result<(), ApiError> {
+        let reword = |text: &str| self.rewording.moved_to(text, day, new_day);
         let reworded = Reworded::new(self.call, entry.post.id, &reword).await?;
         if !entry.is_edited() {
             // as a proposal, it is no edit of the owner's
@@ -301,7 +303,7 @@ impl Correction<'_> {
             proposal.text = reworded.draft().base.words().chars().take(Proposal::TEXT_MAX).collect();
             proposal.hash = Proposal::hash_of(reworded.draft());
             proposal.topic.item = Some(self.item);
-            proposal.topic.source.title = self.title(&proposal.topic.source.title, day);
+            proposal.topic.source.title = self.title(&proposal.topic.source.title, day, new_day);
             let source = self.rewording.applied_to(&proposal.topic.source.text, self.old.item.written);
             proposal.topic.source.text = source.chars().take(Topic::TEXT_MAX).collect();
             let mut planned = entry.planned.clone();

@@ -76,7 +76,7 @@ pub(super) struct Entry {
     /// Somebody gave it another title or a label, which is no edit of the post either.
     pub is_renamed: bool,
     /// About any of its proposals.
-    notes: Vec<Note>,
+    pub notes: Vec<Note>,
     own_photos: Vec<Image>,
     /// The one whose video it shows.
     pub reel: Option<Reel>,

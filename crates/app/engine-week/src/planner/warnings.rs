@@ -30,6 +30,7 @@ use jiff::civil::Date;
 
 use super::doubts::{Doubts, contradiction_of, of_last_look};
 use super::findings::Findings;
+use super::news_hold::Hold;
 use super::stored::{self, Entry};
 use super::{last_look, persona_of, sources};
 
@@ -97,7 +98,13 @@ async fn with_fixes(engine: &Engine, entry: &Entry) -> Result<Doubts, ApiError> 
         // the same value may be right for another item in the post, or on another day
         let day = entry.time.local.date();
         let after = fact_conflicts_on(engine, entry.persona, &fixed, day).await?;
+        // a new date alone would make the "tomorrow" beside it false
+        let is_around = |finding: &Finding| {
+            let Finding::Outdated { words: all } = finding else { return false };
+            shows(all, words) && !shows(words, all)
+        };
         let is_safe = fixed != statements
+            && !entry.findings().any(is_around)
             && !after.iter().any(|found| overlap(&found.found, &right))
             && news_allows_fix(engine, entry.persona, (&statements, day), (words, &right)).await?;
         warning.fix = is_safe.then_some(right);
@@ -261,9 +268,15 @@ pub(super) async fn propose(
     let findings = Findings { proposal: ChosenPicture::text_of(&proposal), ..Findings::of(entry) };
     let carried = entry.findings().cloned().chain(chosen).collect();
     let noted = findings.add(engine, carried).await?;
+    let mut held = Vec::new();
+    if let Some(news) = Hold::Removed.open(entry, &engine.file_texts(&entry.post.draft.images()).await?) {
+        let mut proposed = entry.clone();
+        proposed.proposal.text.clone_from(&proposal.text);
+        held = Hold::Removed.put_on(engine, &proposed, news).await?;
+    }
     let mut planned = entry.planned.clone();
     planned.proposals.push(proposal);
-    Ok(entry.save(engine, planned).await?.into_iter().chain(noted).collect())
+    Ok(entry.save(engine, planned).await?.into_iter().chain(held).chain(noted).collect())
 }
 
 async fn texts_of(engine: &Engine, draft: &Draft) -> Result<Vec<String>, ApiError> {

@@ -3,6 +3,7 @@
 mod own_days;
 mod read;
 mod rewording;
+mod same_words;
 mod settings;
 
 use std::collections::BTreeSet;
@@ -15,6 +16,7 @@ use jiff::civil::Date;
 pub use self::own_days::with_own_days;
 pub use self::read::{ReadItem, ReadNote, has_words, read};
 pub use self::rewording::{Rewording, restores};
+pub use self::same_words::says_the_same;
 use crate::news;
 
 /// A shorter part of an instruction may be a topic that the owner asked for.

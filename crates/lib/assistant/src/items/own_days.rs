@@ -37,7 +37,7 @@ const fn days_of(Period { from, until }: Period) -> Days {
 }
 
 /// The words that name days, each with what they may mean. A closure's list of days counts as one run.
-fn named_days(text: &str, mentions: &[Mention], is_closure: bool) -> Vec<(Span, Vec<Days>)> {
+pub(super) fn named_days(text: &str, mentions: &[Mention], is_closure: bool) -> Vec<(Span, Vec<Days>)> {
     let mut named: Vec<(Span, Vec<Days>)> = Vec::new();
     for mention in mentions {
         let readings = Vec::from_iter(periods(mention).iter().copied().map(days_of));

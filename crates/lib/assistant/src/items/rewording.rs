@@ -7,7 +7,7 @@ use domain::days::Days;
 use domain::document::news::News;
 use facts::values::{follows, read};
 use jiff::civil::Date;
-use meaning::{Fact, Kind, Value};
+use meaning::{Fact, Kind, Span, Value};
 
 use super::{is_usual_end, span};
 
@@ -34,7 +34,7 @@ enum Change {
     Outdated,
 }
 
-fn is_same(one: &Value, other: &Value) -> bool {
+pub(super) fn is_same(one: &Value, other: &Value) -> bool {
     one.kind() == other.kind() && follows(one, other) && follows(other, one)
 }
 
@@ -100,7 +100,7 @@ fn passages(old: &str, new: &str) -> Vec<(String, String)> {
 }
 
 /// Values of one kind keep their order. If there are more or fewer now, or an old one is still there, none has a successor.
-fn lost_values(old: &str, new: &str) -> Vec<(Value, Option<String>)> {
+pub(super) fn lost_values(old: &str, new: &str) -> Vec<(Value, Option<String>)> {
     let before = read(old, None);
     let after = read(new, None);
     let stays = |found: &Fact| after.iter().any(|other| is_same(&other.value, &found.value));
@@ -154,6 +154,25 @@ fn relative_days(text: &str, day: Date) -> Vec<(&str, BTreeSet<Date>)> {
         _ => None,
     });
     with_ends.collect()
+}
+
+/// The `part` of a text, with those of the `edits` that are inside it.
+fn edited(text: &str, part: &Span, edits: &[(Span, String)]) -> String {
+    let mut reworded = String::new();
+    let mut at = part.start;
+    for (place, new) in edits.iter().filter(|(place, _)| place.end <= part.end) {
+        if let Some(before) = text.get(at..place.start) {
+            reworded.extend([before, new.as_str()]);
+            at = place.end;
+        }
+    }
+    reworded + text.get(at..part.end).unwrap_or_default()
+}
+
+/// Whether the `words` disagree on this `day`, as "tomorrow" does with any date but the next.
+fn disagree(words: &str, day: Date) -> bool {
+    let reading = days::read(words, None, day);
+    reading.mentions().iter().any(|one| one.is_relative && matches!(one.meaning, Meaning::Unclear(_)))
 }
 
 /// The words for the day `old`, for the day `new`. Another weekday or month is only known in English.
@@ -255,8 +274,14 @@ impl Rewording {
     }
 
     /// Rewords a `text` for this `day` with the `passages`, and its other parts value by value. Adds the words that stay though
-    /// they are `outdated`.
-    fn apply(&self, text: &str, day: Date, passages: &[(String, String)], outdated: &mut BTreeSet<String>) -> String {
+    /// they are `outdated`. It will be read on `new_day`.
+    fn apply(
+        &self,
+        text: &str,
+        days @ (day, new_day): (Date, Date),
+        passages: &[(String, String)],
+        outdated: &mut BTreeSet<String>,
+    ) -> String {
         if let Some(((old, new), rest)) = passages.split_first() {
             // where the new words only add to the old ones, a text may have them already
             let found = if new.contains(old.as_str()) && text.contains(new.as_str()) { new } else { old };
@@ -266,13 +291,12 @@ impl Rewording {
                 found.ends_with(char::is_alphanumeric) && digits.unwrap_or(after).starts_with(char::is_alphanumeric)
             };
             if text.match_indices(found.as_str()).any(continues) {
-                return self.apply(text, day, rest, outdated);
+                return self.apply(text, days, rest, outdated);
             }
-            return Vec::from_iter(text.split(found.as_str()).map(|part| self.apply(part, day, rest, outdated)))
+            return Vec::from_iter(text.split(found.as_str()).map(|part| self.apply(part, days, rest, outdated)))
                 .join(new);
         }
-        let mut reworded = String::new();
-        let mut at = 0;
+        let mut edits = Vec::new();
         let reading = days::read(text, None, day);
         for found in read(text, None) {
             let words = spelling(text, &found);
@@ -282,27 +306,38 @@ impl Rewording {
             } else {
                 self.change(&found.value, words)
             };
-            match (change, text.get(at..found.span.start)) {
-                (Some(Change::Replaced(new)), Some(before)) => {
-                    reworded.extend([before, new.as_str()]);
-                    at = found.span.end;
-                }
-                (Some(_), _) => outdated.extend([words.to_owned()]),
-                (None, _) => {}
+            let is_free = edits.last().is_none_or(|(last, _): &(Span, String)| last.end <= found.span.start);
+            match change {
+                Some(Change::Replaced(new)) if is_free => edits.push((found.span.clone(), new)),
+                Some(_) => outdated.extend([words.to_owned()]),
+                None => {}
             }
         }
-        reworded + text.get(at..).unwrap_or_default()
+        for mention in reading.mentions().iter().filter(|mention| mention.is_relative) {
+            let words = text.get(mention.span.clone()).unwrap_or_default();
+            let reworded = edited(text, &mention.span, &edits);
+            if reworded != words && disagree(&reworded, new_day) {
+                edits.retain(|(place, _)| !mention.span.contains(&place.start));
+                outdated.insert(words.to_owned());
+            }
+        }
+        edited(text, &(0..text.len()), &edits)
     }
 
     /// The `text` was written for this `day`.
     pub fn applied_to(&self, text: &str, day: Date) -> String {
-        self.apply(text, day, &self.passages, &mut BTreeSet::new())
+        self.moved_to(text, day, day)
+    }
+
+    /// The `text` was written for this `day`, and goes out on `new_day`.
+    pub fn moved_to(&self, text: &str, day: Date, new_day: Date) -> String {
+        self.apply(text, (day, new_day), &self.passages, &mut BTreeSet::new())
     }
 
     /// The words of a `text` for this `day` that are wrong once the correction is applied, if it then goes out on `new_day`.
     pub fn outdated_in(&self, text: &str, day: Date, new_day: Date) -> BTreeSet<String> {
         let mut outdated = BTreeSet::new();
-        let reworded = self.apply(text, day, &self.passages, &mut outdated);
+        let reworded = self.apply(text, (day, new_day), &self.passages, &mut outdated);
         outdated.extend(self.misnamed.iter().filter(|words| reworded.contains(words.as_str())).cloned());
         // "tomorrow" and "this Friday" name a day by the post's own
         let is_gone = |end: &Date| !self.days.contains(end) && self.moved.iter().any(|(old, _)| old == end);

@@ -139,6 +139,28 @@ fn a_corrected_day_is_respelled_and_a_relative_one_is_outdated() {
 }
 
 #[test]
+fn a_date_beside_tomorrow_is_replaced_only_if_they_agree_afterwards() {
+    let on = |day| news("Quiz night", Days::only(march(day)));
+    let rewording = Rewording::new(&on(8), &on(15));
+    let post = "Tomorrow, March 8, is quiz night.";
+    assert_eq!(rewording.moved_to(post, march(7), march(13)), post);
+    assert_eq!(rewording.moved_to(post, march(7), march(14)), "Tomorrow, March 15, is quiz night.");
+}
+
+#[test]
+fn only_spelling_and_replaced_values_leave_what_an_item_says() {
+    let old = news("seats $50 each plus fabirc", Days::ALL);
+    for (new, is_same) in [
+        ("Seats: $55 each, plus fabric.", true),
+        ("seats $50 per pair, fabric included", false),
+        ("seats $50 plus fabirc", false),
+        ("beats $50 each plus fabirc", false),
+    ] {
+        assert_eq!(items::says_the_same(&old, &news(new, Days::ALL)), is_same, "{new}");
+    }
+}
+
+#[test]
 fn a_weekday_is_replaced_only_where_it_means_the_corrected_day() {
     let on = |day| news("Quiz night", Days::only(march(day)));
     for post in ["We're closed Monday, March 18.", "Yoga is every Monday."] {
