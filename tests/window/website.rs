@@ -67,14 +67,16 @@ const WEEK: [[&str; 4]; 7] = [
     ],
 ];
 
-/// The week, where the posts about sourdough and cakes have the brief's photos of them.
+/// The week, where the posts about sourdough and cakes have the brief's photos of them, and only two have none.
 fn week(brief: &str) -> Vec<Value> {
     let post = |[format, title, text, support]: [&str; 4]| json!({ "format": format, "title": title, "text": text, "support": [support], "card": { "headline": title } });
     let mut posts = WEEK.map(post).to_vec();
-    for (post, subject) in posts.iter_mut().zip(["sourdough", "cake"]) {
-        let mut photos = brief.split_once("## Photos").unwrap().1.lines();
-        let photo = photos.find(|line| line.to_lowercase().contains(subject)).unwrap();
-        post["photo"] = json!(photo.trim_start_matches("- ").split(':').next().unwrap().parse::<u32>().unwrap());
+    let listed = brief.split_once("## Photos").unwrap().1.lines();
+    let number = |line: &str| line.strip_prefix("- ")?.split(':').next()?.parse::<u32>().ok();
+    let mut photos = Vec::from_iter(listed.filter_map(|line| Some((number(line)?, line.to_lowercase()))));
+    for (post, subject) in posts.iter_mut().zip(["sourdough", "cake", "", "", ""]) {
+        let at = photos.iter().position(|(_, line)| line.contains(subject)).unwrap();
+        post["photo"] = json!(photos.remove(at).0);
     }
     posts
 }

@@ -138,5 +138,5 @@ fn the_samples_personas_have_different_looks_and_their_cards_are_up_to_date() {
         ask(&app, "save_look", json!({ "persona": persona, "look": "clean" }));
     }
     let shop = ask(&app, "list_personas", json!({}))[0]["persona"]["id"].take();
-    assert_eq!(to_redraw(&app, &shop)["posts"].as_array().unwrap().len(), 4);
+    assert_eq!(to_redraw(&app, &shop)["posts"].as_array().unwrap().len(), 5, "four posts and a Story");
 }
