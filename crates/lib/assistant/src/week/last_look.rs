@@ -60,12 +60,15 @@ const ABBREVIATION_MAX: usize = 2;
 
 /// Two sentences that stay together do less harm than half of one.
 fn whole_sentences(text: &str) -> Vec<&str> {
+    let keywords = meaning::keywords(text, None);
     let mut places: Vec<meaning::Span> = Vec::new();
     for place in meaning::sentences(text) {
         let goes_on = |last: &&mut meaning::Span| {
             let word = text.get(..last.end).and_then(|before| before.strip_suffix('.')?.split_whitespace().next_back());
-            let is_short =
-                |word: &str| word.chars().count() <= ABBREVIATION_MAX && word.chars().all(char::is_alphabetic);
+            // a stop word such as "it" ends its sentence
+            let is_keyword = keywords.iter().any(|(span, _)| span.end + 1 == last.end);
+            let letters_max = if is_keyword { ABBREVIATION_MAX } else { 1 };
+            let is_short = |word: &str| word.chars().count() <= letters_max && word.chars().all(char::is_alphabetic);
             word.is_some_and(is_short) && text.get(last.end..place.start) == Some(" ")
         };
         match places.last_mut().filter(goes_on) {
