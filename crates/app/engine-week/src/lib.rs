@@ -14,6 +14,7 @@ mod planner;
 mod questions;
 mod recommendations;
 mod shared_id;
+mod undo;
 
 pub use self::planner::{import_plan, remind, stories};
 

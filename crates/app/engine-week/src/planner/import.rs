@@ -17,6 +17,7 @@ use super::runs::Run;
 use super::steps::{self, Answer, Assigned};
 use super::stored::Entry;
 use super::{Planner, changes, check_accounts, notes, persona_of, slots};
+use crate::undo::one_undo;
 
 #[handler]
 async fn import_week_plan(call: &Call, command: ImportWeekPlan) -> Result<WeekImported, ApiError> {
@@ -38,7 +39,7 @@ pub async fn import_plan(call: &Call, command: ImportWeekPlan, label: Option<&st
     let mut answer = steps::parse(engine, persona, text, &model).await?;
     let mut result = import_answer(call, persona, &accounts, &mut answer, label).await?;
     if answer.plan.is_about_changes() {
-        result.undo = changes::as_one(engine, &result.undo).await?;
+        result.undo = one_undo(engine, &result.undo).await?;
     }
     if !result.added.is_empty() {
         Run::of(engine, persona).settle();

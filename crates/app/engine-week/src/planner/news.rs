@@ -15,7 +15,7 @@ use engine_assistant::facts::news::business_name;
 use engine_core::blocking::blocking;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
-use engine_core::errors::{bad_field, storage};
+use engine_core::errors::bad_field;
 use jiff::civil::Date;
 
 use super::news_correction::{correct, remove};
@@ -24,6 +24,7 @@ use super::news_reminder::{first_draft, is_reminder, lead_in, reminder, reminder
 use super::stored::Entry;
 use super::{draft_own_words, persona_of, sources};
 use crate::chat_marks::{day_sent, without_chat_marks};
+use crate::undo::one_undo;
 
 pub(super) fn view(id: DocumentId, news: News) -> NewsView {
     let from = start_of(&news);
@@ -173,11 +174,6 @@ pub(super) async fn add(
         saved.push(NewsSaved { news: view(item.fact.id, item.news), post, undo });
     }
     Ok(saved)
-}
-
-/// Makes one change of these steps. Returns its number as a list, which is empty if there are none.
-pub(super) async fn one_undo(engine: &Engine, steps: &[u64]) -> Result<Vec<u64>, ApiError> {
-    Ok(Vec::from_iter(engine.store.group_changes(steps).await.map_err(storage)?))
 }
 
 /// The first piece, with one undo for all.

@@ -22,12 +22,13 @@ use engine_core::errors::{bad_field, storage};
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 
-use super::news::{self, Reader, Reminder, checked_text, one_undo, own_draft};
+use super::news::{self, Reader, Reminder, checked_text, own_draft};
 use super::news_correction::{Followed, correct, remove};
 use super::news_items::{Changing, Stored, check_rights, documents, fact_of, instruction_view, today};
 use super::persona_of;
 use super::stored;
 use crate::chat_marks::day_sent;
+use crate::undo::one_undo;
 
 fn open_note(note: &Typed<OwnerNote>) -> OpenNote {
     let OwnerNote { written, is_read, .. } = note.text;

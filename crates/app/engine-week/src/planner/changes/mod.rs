@@ -31,7 +31,7 @@ use engine_core::errors::storage;
 use engine_planning::changes::grouped_undos;
 
 use self::request::{Notes, Request, label_single_post};
-pub(super) use self::store::{as_one, take};
+pub(super) use self::store::take;
 use self::wishes::{Stored, Wished};
 use super::import::import_answer;
 use super::news_import::store_items;
@@ -39,6 +39,7 @@ use super::runs::Run;
 use super::steps::{self, Answer};
 use super::stored::{self, Entry};
 use super::{Planner, persona_of};
+use crate::undo::one_undo;
 
 #[handler]
 async fn ask_for_change(call: &Call, command: AskForChange) -> Result<ChangesMade, ApiError> {
@@ -81,7 +82,7 @@ async fn ask_for_change(call: &Call, command: AskForChange) -> Result<ChangesMad
         made.changes = listed(engine, persona, &|_| true).await?;
         made.changes.retain(|change| change.post == post && change.state == ChangeState::Waiting);
     }
-    made.undo = as_one(engine, &made.undo).await?;
+    made.undo = one_undo(engine, &made.undo).await?;
     Ok(made)
 }
 
@@ -94,7 +95,7 @@ async fn carry_out_changes(call: &Call, command: CarryOutChanges) -> Result<Chan
     let mut made = ChangesMade::default();
     let is_wanted = |wish: &Stored| command.everyones || wish.is_users(engine);
     carry_out(call, persona, &is_wanted, Notes::Read, &job, &mut made).await?;
-    made.undo = as_one(engine, &made.undo).await?;
+    made.undo = one_undo(engine, &made.undo).await?;
     Ok(made)
 }
 
@@ -299,7 +300,7 @@ async fn accept_post_change(call: &Call, command: AcceptPostChange) -> Result<Ch
     for done in &wishes {
         made.undo.splice(0..0, done.set(engine, State::Done { became: rewrite.proposal.hash }).await?);
     }
-    made.undo = as_one(engine, &made.undo).await?;
+    made.undo = one_undo(engine, &made.undo).await?;
     made.changes = listed(engine, persona, &|id| wishes.iter().any(|done| done.id == id)).await?;
     Ok(made)
 }

@@ -26,6 +26,7 @@ use crate::planner::findings::Findings;
 use crate::planner::steps::Answer;
 use crate::planner::stored::{self, Entry};
 use crate::planner::{Planner, reel};
+use crate::undo::one_undo;
 
 /// Takes the answer's rewrites. The caller holds `Run::choosing`, and has stored the answer's items.
 #[boxed::boxed]
@@ -148,13 +149,8 @@ async fn take_one(
         let rest = PostWish { state: State::Declined { reason: reason.clone() }, note: None, ..wish.body.clone() };
         steps.extend(wishes::save(engine, id_of_rest(wish.id), &rest).await?);
     }
-    result.undo.splice(0..0, as_one(engine, &steps).await?);
+    result.undo.splice(0..0, one_undo(engine, &steps).await?);
     Ok(())
-}
-
-/// Makes one change of these steps, also after a restart. Returns its undo.
-pub(in crate::planner) async fn as_one(engine: &Engine, steps: &[u64]) -> Result<Vec<u64>, ApiError> {
-    Ok(Vec::from_iter(engine.store.group_changes(steps).await.map_err(storage)?))
 }
 
 pub(super) fn replaces_edit(entry: &Entry, rewrite: &Rewrite) -> bool {
