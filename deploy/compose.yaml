@@ -7,7 +7,7 @@
 name: sendoff
 services:
   server:
-    image: ${SENDOFF_REGISTRY:-localhost}/sendoff-server:0.6.0
+    image: ${SENDOFF_REGISTRY:-localhost}/sendoff-server:0.7.0
     build: { context: .., dockerfile: deploy/Dockerfile }
     restart: unless-stopped
     read_only: true
@@ -65,7 +65,7 @@ services:
   # It shares the host's network, so it reaches the server by its public name, and a browser reaches its sign-in port
   publisher:
     profiles: [publisher]
-    image: ${SENDOFF_REGISTRY:-localhost}/sendoff-publisher:0.6.0
+    image: ${SENDOFF_REGISTRY:-localhost}/sendoff-publisher:0.7.0
     build: { context: .., dockerfile: deploy/publisher.Dockerfile }
     restart: unless-stopped
     read_only: true

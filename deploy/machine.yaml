@@ -5,7 +5,7 @@ name: sendoff-machine
 services:
   machine:
     container_name: sendoff-machine
-    image: ${SENDOFF_REGISTRY:-localhost}/sendoff-machine:0.6.0
+    image: ${SENDOFF_REGISTRY:-localhost}/sendoff-machine:0.7.0
     build: { context: .., dockerfile: deploy/machine.Dockerfile }
     restart: unless-stopped
     read_only: true

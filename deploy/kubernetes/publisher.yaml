@@ -21,7 +21,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: publisher
-          image: ghcr.io/OWNER/sendoff-publisher:0.6.0
+          image: ghcr.io/OWNER/sendoff-publisher:0.7.0
           args: [serve]
           env:
             - name: SENDOFF_PASSPHRASE

@@ -35,7 +35,7 @@ spec:
       securityContext: { runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: migrate
-          image: ghcr.io/OWNER/sendoff-server:0.6.0
+          image: ghcr.io/OWNER/sendoff-server:0.7.0
           args: [migrate]
           env:
             - { name: SENDOFF_LISTEN, value: "127.0.0.1:8080" }
@@ -75,7 +75,7 @@ spec:
           securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
       containers:
         - name: server
-          image: ghcr.io/OWNER/sendoff-server:0.6.0
+          image: ghcr.io/OWNER/sendoff-server:0.7.0
           envFrom: [{ configMapRef: { name: sendoff } }]
           env:
             - name: SENDOFF_DATABASE_URL
