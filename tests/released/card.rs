@@ -54,7 +54,7 @@ fn the_encrypted_workspace_of_0_3_0_publishes_a_card() {
     assert_eq!(publish(&release, &person, &post), ["The kiln is open.", "New glazes"]);
 }
 
-/// Both releases stored these facts of their bakery.
+/// Each release from 0.4.0 on stored these facts of their bakery.
 const HOURS: &str = "We open at six on weekdays.";
 const PRICE: &str = "A sourdough loaf costs €6.50.";
 
@@ -80,6 +80,13 @@ fn paste_week(release: &Release, persona: &Value, fact: &str) -> Value {
     imported["added"][0].take()
 }
 
+/// The look of the post's card.
+fn look(release: &Release, post: &Value) -> Value {
+    let picture = call(release, "get_post", &json!({ "post": post }))["media"][0]["id"].take();
+    let card = call(release, "find_cards", &json!({ "media": [picture] }))[0]["card"]["id"].take();
+    call(release, "get_card_design", &json!({ "card": card }))["look"].take()
+}
+
 #[test]
 fn the_encrypted_workspace_of_0_4_0_publishes_a_card_from_a_pasted_week() {
     let Some((release, person, account)) = connected("0.4.0", "baker") else { return };
@@ -98,10 +105,23 @@ fn the_encrypted_workspace_of_0_5_0_publishes_a_card_from_a_pasted_week_in_a_loo
     call("save_fact", json!({ "persona": persona, "title": "Buns", "text": buns }));
 
     let post = paste_week(&release, &persona, buns);
-    let picture = call("get_post", json!({ "post": post }))["media"][0]["id"].take();
-    let card = call("find_cards", json!({ "media": [picture] }))[0]["card"]["id"].take();
-    assert_eq!(call("get_card_design", json!({ "card": card }))["look"], "poster");
+    assert_eq!(look(&release, &post), "poster");
     assert_eq!(publish(&release, &person, &post), [buns, "Come early"]);
+}
+
+#[test]
+fn the_encrypted_workspace_of_0_6_0_publishes_a_card_from_a_pasted_week_in_its_stored_look() {
+    let Some((release, person, account)) = connected("0.6.0", "grocer") else { return };
+    let call = |command, request| call(&release, command, &request);
+    let persona = bakery(&release, &account);
+    // its drafts may fill both of its slots
+    call("set_plan_settings", json!({ "persona": persona, "posts_per_week": 7 }));
+    let baguettes = "Our baguettes are shaped by hand.";
+    call("save_fact", json!({ "persona": persona, "title": "Baguettes", "text": baguettes }));
+
+    let post = paste_week(&release, &persona, baguettes);
+    assert_eq!(look(&release, &post), "editorial");
+    assert_eq!(publish(&release, &person, &post), [baguettes, "Come early"]);
 }
 
 /// One of them is also shown by a scheduled repost, which has no content of its own.

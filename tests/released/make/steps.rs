@@ -24,7 +24,10 @@ pub fn run(release: &mut Release, pds: &Pds, script: &str) -> BTreeMap<String, V
     for line in script.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         let (words, body) = line.split_at(line.find(['{', '[', '"']).unwrap_or(line.len()));
         let body = serde_json::from_str(if body.is_empty() { "{}" } else { body });
-        let body = fill(body.unwrap_or_else(|error| panic!("{line}: {error}")), &known);
+        let mut body = fill(body.unwrap_or_else(|error| panic!("{line}: {error}")), &known);
+        if words.contains("import_week_plan") && body["text"].is_object() {
+            body["text"] = Value::from(body["text"].to_string());
+        }
         let passphrase = known["passphrase"].clone();
         let call = |command: &str| call(release, &profile, passphrase.as_str().unwrap(), command, &body);
         match words.split_whitespace().collect::<Vec<_>>()[..] {
@@ -71,7 +74,8 @@ fn given(release: &Release, pds: &Pds) -> Value {
     let (port, now) = (release.port(), testkit::scripted::now().as_second());
     let person = BlueskyPerson::new(pds, "harbour");
     let own = format!("127.0.0.1/32:{port}");
-    let images = [1, 2, 3].map(|seed| STANDARD.encode(picture::png(160, 120, seed)));
+    let images = [1, 2, 3, 6, 7].map(|seed| STANDARD.encode(picture::png(160, 120, seed)));
+    let date_in = |days: i64| jiff::Timestamp::from_second(now + days * DAY_S).unwrap().strftime("%F").to_string();
     let photos = release.path("home/Photos");
     std::fs::create_dir_all(&photos).unwrap();
     for (seed, name) in [(4, "IMG_20260301_090000.png"), (5, "IMG_20260308_090000.png")] {
@@ -86,6 +90,7 @@ fn given(release: &Release, pds: &Pds) -> Value {
         "backup_folder": release.path("backup"),
         "images": images,
         "video": fixtures("../support/testkit/films/bread.mp4"),
+        "date_in": { "4_days": date_in(4), "18_days": date_in(18) },
         "in_13_days": now + 13 * DAY_S,
         "in_364_days": now + 364 * DAY_S,
     })
