@@ -13,7 +13,7 @@ use crate::teams::{bakery, connects};
 /// All jobs of a personal workspace except the publisher.
 const OTHER_JOBS: &str = "account_checks,alarms,automations,backups,blocked_posts,calendars,database_copy,inbox,\
     listening,machine_move,metrics,organisations,other_processes,photo_folders,recurring_posts,remote_scheduling,\
-    removed_logins,retention,semantic_search,stay_awake,time_zone,trends,vault_reminder";
+    removed_logins,retention,semantic_search,stay_awake,stories,time_zone,trends,vault_reminder";
 
 fn failing_jobs(program: &impl Program) -> String {
     let names = program.call("get_program", json!({})).unwrap()["failing_jobs"].take();
@@ -79,7 +79,7 @@ fn a_team_post_goes_out_after_sync_panicked() {
     let Some(server) = TeamServer::start() else { return };
     let (mut ada, ben) = bakery(&server);
     let (person, account) = connects(&ada, &server, pds, &mastodon.url);
-    ada.ask("set_publishing", json!({ "paused": true }));
+    ada.ask("set_publishing", json!({ "paused": true, "only_here": true }));
     let post = schedule(&ada, &account);
     ada.settles();
     ada.closes();
@@ -90,7 +90,8 @@ fn a_team_post_goes_out_after_sync_panicked() {
         command.env("SENDOFF_PASSPHRASE", ada::PASSPHRASE).env("SENDOFF_PANIC_IN", "sync:2");
         command
     };
-    assert!(sendoff(&["call", "set_publishing", r#"{"paused":false}"#]).output().unwrap().status.success());
+    let resume = r#"{"paused":false,"only_here":true}"#;
+    assert!(sendoff(&["call", "set_publishing", resume]).output().unwrap().status.success());
     let _serving = Process::start(sendoff(&["serve"]));
     let log = || std::fs::read_to_string(ada.profile().join("logs/sendoff.log")).unwrap();
     until("the panic is logged", LONG, || log().contains(r#""job":"sync""#).then_some(()));

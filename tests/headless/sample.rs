@@ -79,7 +79,10 @@ fn it_is_complete_in_both_languages_and_an_unchanged_one_follows_the_day() {
         );
         assert!(list(&accounts).iter().all(|view| view["account"]["sample"] == true));
         let insights = laptop.ask("get_insights", json!({}));
-        assert_eq!((&insights["sources"], list(&insights["by_network"]).len()), (&json!(["sample"]), 4));
+        let by_network = list(&insights["by_network"]);
+        assert_eq!((&insights["sources"], by_network.len()), (&json!(["sample"]), 5));
+        // Google has no figures for posts
+        assert_eq!(by_network.iter().filter(|group| group["summary"]["engagements"].as_u64() > Some(0)).count(), 4);
         let trends = laptop.ask("list_trends", json!({}));
         assert!(list(&trends["trends"]).iter().filter(|trend| trend["rising"] == true).count() >= 3, "{trends}");
         let runs = laptop.ask("list_automation_runs", json!({}));

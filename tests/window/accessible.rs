@@ -104,11 +104,16 @@ impl Look<'_> {
             self.window.show(&route, &format!(".segmented .on [value={tab}]"));
             self.at(&format!("{workspace} {path} {tab}"));
         }
-        // Drafts is a tab only while it is shown
-        if path == "/calendar" {
-            self.window.press(&["4"]);
-            self.window.show(&route, ".segmented .on [value=drafts]");
-            self.at(&format!("{workspace} {path} drafts"));
+        // these are tabs only while they are shown
+        let by_key: &[(&str, &str)] = match path {
+            "/calendar" => &[("4", "drafts")],
+            "/insights" => &[("5", "Audience"), ("6", "Inbox"), ("7", "Competitors")],
+            _ => &[],
+        };
+        for &(digit, tab) in by_key {
+            self.window.press(&[digit]);
+            self.window.show(&route, &format!(".segmented .on [value={tab}]"));
+            self.at(&format!("{workspace} {path} {tab}"));
         }
     }
 

@@ -85,7 +85,10 @@ fn the_export_holds_all_figures_and_the_trash() {
     };
     let insights = call("get_insights", json!({ "days": 3_660, "ascending": true }));
     let (posts, oldest) = (read("insights-post.jsonl"), &insights["posts"][0]);
-    assert_eq!(insights["totals"]["summary"]["posts"], posts.len());
+    // the sample's two posts on Google count, but have no figures to export
+    let google = insights["by_network"].as_array().unwrap().iter().find(|group| group["key"] == "google_business");
+    assert_eq!(google.unwrap()["summary"]["posts"], 2);
+    assert_eq!(insights["totals"]["summary"]["posts"], posts.len() + 2);
     let row = posts.iter().find(|row| row["id"] == oldest["id"]).unwrap();
     assert_eq!(
         json!([row["post"], row["text"], row["published_at"], row["likes"]]),

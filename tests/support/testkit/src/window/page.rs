@@ -52,7 +52,7 @@ impl Window {
         self.press(&[key::ENTER]);
     }
 
-    /// Chooses a persona, or "All personas", in the sidebar.
+    /// Chooses a persona, or "All businesses", in the sidebar.
     pub fn switch_persona(&self, name: &str) {
         // with one business it has no box, so its parent is looked for
         self.find("//*[*[contains(@class, 'persona-choice')][@data-personas!='0']]");
