@@ -50,6 +50,7 @@ fn main() -> Result<()> {
     shots.empty();
     shots.sample();
     shots.details();
+    shots.plan();
     shots.window.kill();
     let shots = in_trouble(&program, &profile.path().join("trouble"), shots.folder)?;
     shots.window.kill();
@@ -135,32 +136,6 @@ const SCREENS: &[Screen] = &[
         ready: "textarea",
         then: |window| click(window, "#open-assistant"),
     },
-    Screen { name: "week-plan", route: "#/calendar/plan", ready: ".planned-post img", then: |_| {} },
-    Screen {
-        name: "week-change",
-        route: "#/calendar/plan",
-        ready: ".planned-post img",
-        then: |window| click(window, ".planned-ask"),
-    },
-    Screen {
-        name: "week-items",
-        route: "#/calendar/plan",
-        ready: "#plan-notes-toggle",
-        then: |window| {
-            window.script("document.querySelector('#plan-notes-toggle[aria-expanded=false]')?.click()", &[]);
-        },
-    },
-    Screen {
-        name: "month",
-        route: "#/calendar/plan",
-        ready: "#plan-weeks",
-        then: |window| {
-            click(window, "#plan-weeks input[value='4']");
-            window.find("//*[contains(@class, 'plan-card')]/img");
-            // the other shots show one week
-            window.script("localStorage.removeItem('plan-weeks')", &[]);
-        },
-    },
     Screen { name: "calendar", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["1"]) },
     Screen { name: "calendar-current", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["j"]) },
     Screen { name: "calendar-week", route: "#/calendar", ready: ".bar h1", then: |window| window.press(&["2"]) },
@@ -233,6 +208,34 @@ const SCREENS: &[Screen] = &[
     Screen { name: "palette", route: "#/", ready: ".bar h1", then: |window| window.press(&[key::CONTROL, "k"]) },
     Screen { name: "palette-posts", route: "#/", ready: ".bar h1", then: look_for_ovens },
     Screen { name: "shortcuts", route: "#/", ready: ".bar h1", then: open_shortcuts },
+];
+
+/// The month comes last, because its choice of four weeks is remembered.
+const PLAN: &[Screen] = &[
+    Screen { name: "week-plan", route: "#/calendar/plan", ready: ".planned-post img", then: |_| {} },
+    Screen {
+        name: "week-change",
+        route: "#/calendar/plan",
+        ready: ".planned-post img",
+        then: |window| click(window, ".planned-ask"),
+    },
+    Screen {
+        name: "week-items",
+        route: "#/calendar/plan",
+        ready: "#plan-notes-toggle",
+        then: |window| {
+            window.script("document.querySelector('#plan-notes-toggle[aria-expanded=false]')?.click()", &[]);
+        },
+    },
+    Screen {
+        name: "month",
+        route: "#/calendar/plan",
+        ready: "#plan-weeks",
+        then: |window| {
+            click(window, "#plan-weeks input[value='4']");
+            window.find("//*[contains(@class, 'plan-card')]/img");
+        },
+    },
 ];
 
 /// Once it is open, another ? would be typed into its search field.
@@ -370,19 +373,32 @@ impl Shots {
         window.press(&[key::ESCAPE]);
     }
 
-    fn sample(&self) {
-        self.window.call("open_sample", &json!({ "kind": "stress" }));
-        // this sample has no facts of its own
-        let persona = self.window.call("list_personas", &json!({})).pointer("/0/persona/id").cloned();
-        self.window.call("save_fact", &json!({ "persona": persona, "text": "A rye loaf costs €6.50." }));
-        self.window.show("#/", ".bar h1");
-        for screen in SCREENS {
+    fn each(&self, screens: &[Screen]) {
+        for screen in screens {
             self.all(screen.name, || {
                 self.window.show(screen.route, screen.ready);
                 (screen.then)(&self.window);
             });
             self.window.press(&[key::ESCAPE]);
         }
+    }
+
+    /// Only the business sample has a planned week.
+    fn plan(&self) {
+        self.window.call("leave_sample", &json!({ "delete": true }));
+        self.window.find("//body[not(.//*[@class='sample-banner'])]");
+        self.window.call("open_sample", &json!({ "kind": "business" }));
+        self.window.find("//*[@class='sample-banner']");
+        self.each(PLAN);
+    }
+
+    fn sample(&self) {
+        self.window.call("open_sample", &json!({ "kind": "stress" }));
+        // this sample has no facts of its own
+        let persona = self.window.call("list_personas", &json!({})).pointer("/0/persona/id").cloned();
+        self.window.call("save_fact", &json!({ "persona": persona, "text": "A rye loaf costs €6.50." }));
+        self.window.show("#/", ".bar h1");
+        self.each(SCREENS);
         for (name, words) in [
             ("compose-draft", "draft"),
             ("compose-scheduled", "scheduled"),

@@ -440,7 +440,12 @@ fn approvals(shots: &Shots, colleagues: &[Colleague]) -> Result<()> {
     });
     shots.one("approvals-today", || {
         window.show("#/", READY);
-        window.find("//*[@id='to-approve']");
+        let row = "//*[@id='to-approve']";
+        window.see("posts need your approval");
+        if window.look_for(row).is_none() {
+            window.find("//*[@id='to-do-more']").click();
+        }
+        window.find(row);
     });
     shots.one("approvals-calendar", || {
         window.show("#/calendar", READY);
