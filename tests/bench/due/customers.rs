@@ -40,25 +40,22 @@ pub fn measure() {
     let both_years = app.call("get_customers", json!({ "days": DAYS })).unwrap();
     assert_eq!(both_years["reviews"]["total"], REVIEWS);
     assert!(both_years["calls"]["value"].as_i64().unwrap() >= 2 * (DAYS - 5));
-    let median_ms = |requests: &[(&str, Value)]| {
+    let median_ms = |command: &str, request: Value| {
         let mut times = [(); RUNS].map(|()| {
             let begun = Instant::now();
-            for (command, request) in requests {
-                block_on(app.host().call(command, request.clone(), 0)).expect(command);
-            }
+            block_on(app.host().call(command, request.clone(), 0)).expect(command);
             begun.elapsed().as_secs_f64() * 1_000.0
         });
         percentile(&mut times, 50)
     };
     for days in [30, 365] {
-        let screen = [
-            ("get_customers", json!({ "days": days })),
-            ("get_insights", json!({ "days": days, "count_once": true, "limit": 1 })),
-        ];
-        row(&format!("Insights for {days} days, with 5,000 reviews, ms"), median_ms(&screen), "<= 200");
+        let customers = median_ms("get_customers", json!({ "days": days }));
+        row(&format!("customers of {days} days, with 5,000 reviews, ms"), customers, "<= 200");
+        let overview = median_ms("get_insights", json!({ "days": days, "count_once": true, "limit": 1 }));
+        row(&format!("followers and views of {days} days, ms"), overview, "<= 200");
     }
-    let report = [("export_report", json!({ "layout": "two_pages" }))];
-    row("the two-page report, with 5,000 reviews, ms", median_ms(&report), "<= 2000");
+    let report = median_ms("export_report", json!({ "layout": "two_pages" }));
+    row("the two-page report, with 5,000 reviews, ms", report, "<= 2000");
     app.end();
 }
 

@@ -217,3 +217,15 @@ fn whole_months_are_compared_with_whole_months() {
     }
     assert_eq!(shop.march("get_inbox_insights", json!({}))["previous_period"]["from"], "2026-02-01");
 }
+
+#[test]
+fn clicks_are_compared_with_those_on_the_links_of_the_month_before() {
+    let shop = Shop::new();
+    let x = add_manual(&shop.app, "x", "bakery");
+    let table = "Date,Post text,Clicks\n2026-01-05,Rye https://bakery.example/rye,3\n2026-01-06,No link,50\n\
+        2026-02-02,Oats https://bakery.example/oats,8";
+    ask(&shop.app, "import_metrics", json!({ "account": x, "table": table, "accept_suggestions": true }));
+    let february = ask(&shop.app, "get_customers", json!({ "from": "2026-02-01", "to": "2026-02-28" }));
+    let clicks = &february["website_clicks"];
+    assert_eq!(json!([clicks["value"], clicks["previous"]]), json!([8, 3]));
+}

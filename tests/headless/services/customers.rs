@@ -131,6 +131,24 @@ fn an_edited_review_counts_when_it_was_first_written() {
 }
 
 #[test]
+fn all_reviews_are_counted_and_the_newest_twenty_are_listed() {
+    let (f, _) = connected(Network::GoogleBusiness);
+    let mut state = f.server.state();
+    for age in 1..=25 {
+        let stars = if age <= 20 { 5 } else { 1 };
+        let review = state.zernio.reviews.write(&age.to_string(), Some("Dan"), stars, &format!("Visit {age}"));
+        review.created_at = plus(testkit::scripted::now(), -age * DAY_S);
+        review.updated_at = review.created_at;
+    }
+    drop(state);
+    f.ask("collect_inbox", json!({}));
+    let reviews = f.ask("get_customers", json!({}))["reviews"].take();
+    assert_eq!(json!([reviews["total"], reviews["new"], reviews["average"]]), json!([25, 25, 4.2]));
+    let texts = Value::from_iter(reviews["latest"].as_array().unwrap().iter().map(|review| review["text"].clone()));
+    assert_eq!(texts, Value::from_iter((1..=20).map(|age| format!("Visit {age}"))));
+}
+
+#[test]
 fn a_team_shares_googles_days_within_its_personas_and_its_retention() {
     let Some(server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

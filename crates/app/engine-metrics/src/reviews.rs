@@ -10,24 +10,25 @@ use engine_core::engine::Engine;
 use engine_inbox::access::inbox_access;
 use jiff::Timestamp;
 
-/// The reviews of the accounts in value 1 that were first written before second 2.
+/// The reviews of the accounts in value 1 that were first written before second 2. The index has all that this reads.
 macro_rules! reviews {
     () => {
-        " FROM (SELECT id, conversation, data, min(at, coalesce(unixepoch(data ->> '$.first_written_at'), at)) AS at \
-           FROM bulk_inbox_message WHERE account IN (SELECT value FROM json_each(?1)) \
+        " FROM (SELECT rowid AS n, id, data ->> '$.stars' AS stars, \
+             min(at, coalesce(unixepoch(data ->> '$.first_written_at'), at)) AS at \
+           FROM bulk_inbox_message INDEXED BY bulk_inbox_message_review WHERE account IN (SELECT value FROM json_each(?1)) \
            AND kind = 'review' AND NOT own AND NOT deleted) m WHERE m.at < ?2"
     };
 }
 
-const TOTALS: &str = concat!(
-    "SELECT count(m.data ->> '$.stars'), sum(m.data ->> '$.stars'), sum(m.at >= ?3), sum(m.at >= ?4 AND m.at < ?5)",
-    reviews!()
-);
+const TOTALS: &str =
+    concat!("SELECT count(m.stars), sum(m.stars), sum(m.at >= ?3), sum(m.at >= ?4 AND m.at < ?5)", reviews!());
 const LATEST: &str = concat!(
-    "SELECT m.data, EXISTS (SELECT 1 FROM bulk_inbox_message reply \
-       WHERE reply.conversation = m.conversation AND reply.own AND NOT reply.deleted)",
+    "SELECT review.data, EXISTS (SELECT 1 FROM bulk_inbox_message reply \
+       WHERE reply.conversation = review.conversation AND reply.own AND NOT reply.deleted) \
+     FROM (SELECT m.n, m.id, m.at",
     reviews!(),
-    " AND m.at >= ?3 ORDER BY m.at DESC, m.id LIMIT 20"
+    " AND m.at >= ?3 ORDER BY m.at DESC, m.id LIMIT 20) page \
+     CROSS JOIN bulk_inbox_message review ON review.rowid = page.n ORDER BY page.at DESC, page.id"
 );
 
 /// Each range is a start and an exclusive end. `None` without reviews that the user may read.

@@ -260,6 +260,23 @@ pub async fn account_days(
     Ok(stored_days(engine, account, from, to).await?.into_iter().map(|stored| stored.day).collect())
 }
 
+/// As [`account_days`], with only what customers did.
+pub(crate) async fn action_days(
+    engine: &Engine,
+    account: AccountId,
+    from: Date,
+    to: Date,
+) -> Result<Vec<AccountDay>, ApiError> {
+    let sql = "SELECT day, calls, direction_requests, website_clicks, bookings FROM bulk_metric_day \
+        WHERE account = ?1 AND day BETWEEN ?2 AND ?3 ORDER BY day";
+    let rows = engine.bulk_rows(sql, vec![text(account), text(from), text(to)], |row| {
+        let day = row.parsed()?;
+        let actions = Actions::from_counts([row.count()?, row.count()?, row.count()?, row.count()?]);
+        Ok(AccountDay { day, actions, ..AccountDay::default() })
+    });
+    rows.await
+}
+
 pub async fn demographics(engine: &Engine, account: AccountId) -> Result<Option<Demographics>, ApiError> {
     let stored: Option<Demographics> = engine.account_value(account, Item::DEMOGRAPHICS).await?;
     Ok(stored.filter(|stored| !stored.groups.is_empty()))

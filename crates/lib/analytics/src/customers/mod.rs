@@ -8,7 +8,7 @@ mod series;
 mod tests;
 mod words;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use contract::analytics::{Filter, Period, PostResult};
 use contract::customers::{CollectionError, Customers, Figure, Missing, Sentence, Source};
@@ -22,6 +22,7 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use locale::Language;
 
+pub use self::posts::BarePost;
 use self::series::{Calendar, Series};
 pub use self::words::{CustomersTexts, texts};
 
@@ -38,7 +39,7 @@ pub struct Records {
     pub leads: Vec<Lead>,
     /// Every copy that was published in the period, with or without figures.
     pub posts: Vec<PostResult>,
-    pub previous_posts: Vec<PostResult>,
+    pub previous_posts: Vec<BarePost>,
 }
 
 #[derive(Debug)]
@@ -107,9 +108,9 @@ pub fn count(mut records: Records, language: Language) -> Customers {
     if is_of_posts(&records.filter) {
         without_google = Missing::NotByPost;
         records.listings.clear();
-        records
-            .leads
-            .retain(|lead| records.posts.iter().chain(&records.previous_posts).any(|post| lead.is_about(post)));
+        let earlier = records.previous_posts.iter().filter_map(|copy| copy.post);
+        let selected = BTreeSet::from_iter(records.posts.iter().filter_map(|copy| copy.measured.post).chain(earlier));
+        records.leads.retain(|lead| lead.post.is_some_and(|post| selected.contains(&post)));
     }
     let calendar = Calendar::of(&records);
     let error = records.listings.iter().find_map(|listing| listing.error.clone());

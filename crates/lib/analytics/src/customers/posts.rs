@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 
 use contract::analytics::PostResult;
 use contract::customers::{Customers, RankedPost, Source};
+use domain::id::PostId;
 use domain::metrics::MeasuredPost;
 use domain::network::Network;
+use jiff::Timestamp;
 use jiff::civil::Date;
 
 use super::series::{Calendar, Series};
@@ -14,31 +16,52 @@ use super::{Lead, Records};
 use crate::effects::evident_originals;
 use crate::ranking::Whole;
 
-/// Google's clicks are counted for the profile already, and YouTube's terms forbid adding its figures to others.
-fn has_counted_link(copy: &PostResult) -> bool {
-    copy.measured.has_link && !matches!(copy.network, Network::GoogleBusiness | Network::YouTube)
+/// A post on one account, with only what the totals need.
+#[derive(Debug, Clone, Copy)]
+pub struct BarePost {
+    pub network: Network,
+    /// Set if Sendoff published it.
+    pub post: Option<PostId>,
+    pub published_at: Timestamp,
+    pub has_link: bool,
+    pub clicks: Option<u64>,
 }
 
-fn link_clicks(copy: &PostResult) -> Option<u64> {
-    copy.measured.figures.clicks.filter(|_| has_counted_link(copy))
+impl From<&PostResult> for BarePost {
+    fn from(copy: &PostResult) -> Self {
+        let MeasuredPost { post, published_at, has_link, .. } = copy.measured;
+        Self { network: copy.network, post, published_at, has_link, clicks: copy.measured.figures.clicks }
+    }
+}
+
+impl BarePost {
+    /// Google's clicks are counted for the profile already, and YouTube's terms forbid adding its figures to others.
+    fn has_counted_link(&self) -> bool {
+        self.has_link && !matches!(self.network, Network::GoogleBusiness | Network::YouTube)
+    }
+
+    fn link_clicks(&self) -> Option<u64> {
+        self.clicks.filter(|_| self.has_counted_link())
+    }
 }
 
 /// Whether the posts' clicks are known. Those of posts without any link are known to be 0.
-fn are_known(posts: &[PostResult]) -> bool {
-    posts.iter().any(|copy| link_clicks(copy).is_some()) || !posts.iter().any(has_counted_link)
+fn are_known(posts: &[BarePost]) -> bool {
+    posts.iter().any(|copy| copy.link_clicks().is_some()) || !posts.iter().any(BarePost::has_counted_link)
 }
 
 /// `None` if no network reported clicks.
 pub(super) fn clicks(records: &Records, calendar: &Calendar) -> Option<Series> {
+    let posts = Vec::from_iter(records.posts.iter().map(BarePost::from));
     let mut counts: BTreeMap<Date, u64> = BTreeMap::new();
-    for copy in records.posts.iter().chain(&records.previous_posts) {
-        if let Some(clicks) = link_clicks(copy) {
-            let count = counts.entry(records.zone.to_datetime(copy.measured.published_at).date()).or_default();
+    for copy in posts.iter().chain(&records.previous_posts) {
+        if let Some(clicks) = copy.link_clicks() {
+            let count = counts.entry(records.zone.to_datetime(copy.published_at).date()).or_default();
             *count = count.saturating_add(clicks);
         }
     }
     let has_history = !records.previous_posts.is_empty() && are_known(&records.previous_posts);
-    (!counts.is_empty() && are_known(&records.posts)).then(|| calendar.of_events(Source::Posts, &counts, has_history))
+    (!counts.is_empty() && are_known(&posts)).then(|| calendar.of_events(Source::Posts, &counts, has_history))
 }
 
 pub(super) fn ranked(records: &Records) -> Vec<RankedPost> {
@@ -74,7 +97,7 @@ fn credited(mut copies: Vec<PostResult>, leads: &[&Lead]) -> Option<RankedPost> 
     Some(RankedPost {
         enquiries: own.iter().filter(|lead| !lead.is_booking).count() as u64,
         bookings: own.iter().filter(|lead| lead.is_booking).count() as u64,
-        clicks: copies.iter().filter_map(link_clicks).reduce(u64::saturating_add),
+        clicks: copies.iter().filter_map(|copy| BarePost::from(copy).link_clicks()).reduce(u64::saturating_add),
         views: post.measured.figures.views,
         post,
     })

@@ -109,7 +109,7 @@ fn clicks_from_google_and_from_posts_each_name_their_days() {
     let records = Records {
         listings: vec![listing(&[(DECEMBER, 31, 1, 1), (JANUARY, 6, 2, 2)])],
         posts: vec![copy(2, "x", Some(5), 10)],
-        previous_posts: vec![earlier],
+        previous_posts: vec![BarePost::from(&earlier)],
         ..month(JANUARY, date(2027, 1, 9))
     };
     let clicks = count(records, Language::English).website_clicks;

@@ -1,6 +1,6 @@
 //! Loads what [`analytics::customers`] counts, from what members' computers have shared.
 
-use analytics::customers::{Lead, Listing, Records, count};
+use analytics::customers::{BarePost, Lead, Listing, Records, count};
 use contract::analytics::{Period, PostResult};
 use contract::customers::Customers;
 use domain::account::Account;
@@ -73,6 +73,7 @@ pub(crate) async fn customers(
         }
     }
     let today = zone.to_datetime(app.clock.now()).date();
+    let previous_posts = previous_posts.iter().map(BarePost::from).collect();
     let records = Records { period, previous_period, today, zone, filter, listings, leads, posts, previous_posts };
     let counted = tokio::task::spawn_blocking(move || count(records, Language::English));
     counted.await.map_err(|error| Error::internal("customers", &error))
