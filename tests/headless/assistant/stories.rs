@@ -74,6 +74,29 @@ fn a_post_gets_one_upright_story_with_one_undo_and_is_scheduled_with_it() {
 }
 
 #[test]
+fn one_call_has_each_posts_card_and_story_and_leaves_out_a_discarded_post() {
+    let scene = Scene::bare();
+    let laptop = &scene.laptop;
+    let post = plan_post(laptop);
+    let story = add_story(laptop, &post);
+    let request = json!({ "posts": [post["post"], story["post"]] });
+    let all = scene.ask("get_post_details", request.clone());
+    for one in [&post, &story] {
+        let id = json!({ "post": one["post"] });
+        let details = list(&all).iter().find(|details| details["view"]["post"]["id"] == one["post"]).unwrap();
+        assert_eq!(details["view"], scene.ask("get_post", id.clone()));
+        assert_eq!(details["story"], scene.ask("get_story", id.clone()));
+        assert_eq!(details["policies"], scene.ask("check_policies", id));
+        assert_eq!(details["cards"][0]["card"]["text"], card(laptop, one));
+    }
+
+    scene.ask("discard_planned_drafts", json!({ "posts": [post["post"]] }));
+    assert_eq!(scene.ask("get_post_details", request), json!([]));
+    let too_many = json!({ "posts": vec![&post["post"]; 201] });
+    assert_eq!(laptop.call("get_post_details", too_many).unwrap_err().code, "bad_request");
+}
+
+#[test]
 fn a_story_follows_its_posts_words_time_hold_and_discard() {
     let scene = Scene::bare();
     let laptop = &scene.laptop;

@@ -54,7 +54,7 @@ const WITHOUT_A_ROW: &[&str] = &[
     "mark_posted list_posted_early dismiss_missed_stop dismiss_scheduler_posts",
     // They list posts or figures, and neither offer to send one nor promise that it will go.
     "list_outdated_computers list_senders list_remote_warnings list_costs list_persona_summaries get_campaign_results get_upcoming list_posts find_posts
-    find_posts_by_meaning get_calendar get_post find_repeats check_policies list_versions count_posts list_post_edits list_reposts
+    find_posts_by_meaning get_calendar get_post get_post_details find_repeats check_policies list_versions count_posts list_post_edits list_reposts
     list_shots list_posts_outside_days list_trash get_instagram_grid get_post_metrics get_collection check_first_comment list_series list_reply_bursts
     list_automation_runs get_automation_inbox list_replies list_recommendations get_approval get_conversation get_job_log",
 ];

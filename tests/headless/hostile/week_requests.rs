@@ -114,6 +114,7 @@ pub(super) fn all() -> Vec<(&'static str, Value)> {
         ),
         ("add_story", json!({ "post": NOBODY })),
         ("get_story", json!({ "post": NOBODY })),
+        ("get_post_details", json!({ "posts": [NOBODY] })),
         ("dismiss_ffmpeg_hint", json!({})),
         ("add_account_to_drafts", json!({ "account": NOBODY, "posts": [NOBODY] })),
         ("check_post_facts", json!({ "persona": NOBODY, "text": "T", "post": NOBODY, "day": "2030-01-01" })),

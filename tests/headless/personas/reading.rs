@@ -16,7 +16,7 @@ const UNSCOPED: &str = "
     watch_model_job check_voice get_assistant list_models find_model_servers list_sent_prompts get_post find_repeats
     get_service_key get_model_options writer_sign_in_progress check_first_comment get_stay_awake get_proxy check_policies
     list_versions get_version list_shorteners list_post_edits list_reposts get_instagram_grid get_tile_image get_thumbnails
-    get_post_summaries
+    get_post_summaries get_post_details
     get_image transfer_progress get_post_metrics open_report save_report_as list_services preview_series next_slots
     list_comments find_emoji list_automation_problems dry_run_automation list_automation_recipes export_automation
     save_claude_bundle

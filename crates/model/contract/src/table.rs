@@ -182,6 +182,7 @@ macro_rules! commands {
             week_schedule::AddAccountToDrafts => week_schedule::AccountAddedToDrafts, "add_account_to_drafts", Writes[Posts, Documents];
             stories::AddStory => stories::StoryAdded, "add_story", Writes[Posts, Jobs, Documents, Media];
             stories::GetStory => stories::StoryOfPost, "get_story", Reads[Posts, Documents, Accounts];
+            week_schedule::GetPostDetails => Vec<week_schedule::PostDetails>, "get_post_details", Reads[Posts, Jobs, Documents, Accounts, Media];
             week_schedule::GetWeekReels => week_schedule::WeekReels, "get_week_reels", Reads[Posts, Documents, Personas, Accounts, Assistant];
             week_schedule::AnswerReelQuestion => week_schedule::ReelQuestionAnswered, "answer_reel_question", Writes[Posts, Documents];
             week_schedule::DismissFfmpegHint => (), "dismiss_ffmpeg_hint", Writes[Assistant];
@@ -463,7 +464,7 @@ macro_rules! commands {
             looks::FitPhoto => library::ImageFitted, "fit_photo", Writes[Media];
             photo_groups::ReadPhoto => domain::id::MediaId, "read_photo", Writes[];
             photo_groups::AddPhotos => photo_groups::PhotosAdded, "add_photos", Writes[Media, Documents];
-            photo_groups::ListPhotoGroups => Vec<photo_groups::PhotoGroupView>, "list_photo_groups", Reads[Media, Documents];
+            photo_groups::ListPhotoGroups => Vec<photo_groups::PhotoGroupView>, "list_photo_groups", Reads[Media, Posts, Documents];
             photo_groups::MovePhoto => photo_groups::PhotoGroupChanged, "move_photo", Writes[Documents];
             photo_groups::DescribePhotos => photo_groups::PhotoGroupChanged, "describe_photos", Writes[Posts, Media, Documents];
             photo_groups::SuggestPhotoLine => String, "suggest_photo_line", Writes[Media, Documents, Assistant];

@@ -1,8 +1,8 @@
 //! What scheduling a planned week would do, and the accounts that its drafts lack.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use domain::id::{AccountId, PersonaId, PostId};
+use domain::id::{AccountId, MediaId, PersonaId, PostId};
 use domain::mutation::When;
 use domain::network::Network;
 use domain::schedule::Schedule;
@@ -11,6 +11,9 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
 use crate::ApiError;
+use crate::image_cards::FoundCard;
+use crate::posts::{PolicyWarning, PostView};
+use crate::stories::StoryOfPost;
 use crate::week_plan::PlannedDraftView;
 
 /// Which drafts `schedule_planned_drafts` would take now, and the planned posts that are already scheduled. It changes nothing.
@@ -91,6 +94,29 @@ pub enum Hold {
     Rule,
     /// Its Reel is still being made.
     Rendering,
+}
+
+/// What `get_post`, `find_cards`, `get_story` and `check_policies` say about each post.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct GetPostDetails {
+    /// At most [`Self::POSTS_MAX`]. An unknown or deleted post is left out.
+    pub posts: Vec<PostId>,
+}
+
+impl GetPostDetails {
+    pub const POSTS_MAX: usize = 200;
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PostDetails {
+    pub view: PostView,
+    /// The cards that its base text shows.
+    pub cards: Vec<FoundCard>,
+    /// Those of the cards' photos that are too narrow to fill a card.
+    pub narrow_photos: BTreeSet<MediaId>,
+    pub story: StoryOfPost,
+    pub policies: Vec<PolicyWarning>,
 }
 
 /// A persona's accounts that none of its planned drafts goes to, such as one that was connected after planning.

@@ -1,9 +1,10 @@
 //! One post of the week as it will look. Its caption, picture and time are changed in place.
 
+use std::rc::Rc;
+
 use contract::plan_warnings::{DraftWarnings, PlanWarning};
-use contract::posts::{CheckPolicies, GetPost};
-use contract::stories::GetStory;
 use contract::week_plan::PlannedDraftView;
+use contract::week_schedule::PostDetails;
 use domain::document::client_decisions::ClientState;
 use domain::id::PostId;
 use domain::post::PostStatus;
@@ -24,7 +25,6 @@ use super::tile::reel;
 use super::tile::time::PostTime;
 use super::tile::versions::SettleVersions;
 use super::warnings::{Warning, distinct, marked};
-use crate::backend::{use_query, use_query_if};
 use crate::components::{Button, Glyph, Icon, Menu, MenuItem, Status, UnlessPosted, networks};
 use crate::files::{files_of, hang_over};
 use crate::frame::context::{Bound, Toaster, use_commands, use_frame};
@@ -65,6 +65,8 @@ pub fn element_id(post: PostId) -> String {
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub draft: PlannedDraftView,
+    /// `None` until they are loaded.
+    pub details: Option<Rc<PostDetails>>,
     /// `None` until they are loaded.
     pub checks: Option<DraftWarnings>,
     /// Some checks can't be made in the persona's language.
@@ -204,11 +206,12 @@ pub fn Card(props: &Props) -> Html {
     let is_changing = changes.job(Some(post)).is_some();
     let is_busy = is_changing || props.stage == Stage::Writing;
     let may_edit = props.may_edit && !is_busy;
-    let stored = use_query(GetPost { post }).data;
-    let pictures = use_pictures(draft, stored.as_deref(), may_edit, props.is_current);
+    let details = props.details.as_deref();
+    let stored = details.map(|details| &details.view);
+    let pictures = use_pictures(draft, details, may_edit, props.is_current);
     let drop_zone = use_drop_zone(pictures.use_file.clone());
-    let story = use_query_if((props.may_ask && !draft.is_story).then_some(GetStory { post })).data;
-    let add_story = use_add_story(post, story.as_deref()).filter(|_| is_ready && !is_busy);
+    let story = details.map(|details| &details.story).filter(|_| props.may_ask && !draft.is_story);
+    let add_story = use_add_story(post, story).filter(|_| is_ready && !is_busy);
     let items = menu(props, &pictures, add_story.clone(), toaster);
     let edit = Bound::new(Cmd::Own(&EDIT), move || type_caption(post)).titled(texts.post_tile.edit_caption());
     let add_story = add_story.map(|run| Bound { cmd: Cmd::Own(&STORY), run, title: None });
@@ -225,15 +228,13 @@ pub fn Card(props: &Props) -> Html {
         let on_card = checks.zip(warning.words.as_ref()).is_some_and(|(checks, words)| checks.on_card.contains(words));
         html! { <Warning {post} warning={(*warning).clone()} {on_card} may_edit={may_edit || props.may_confirm} /> }
     };
-    let has_policy = draft.networks.iter().any(|one| one.forbids_duplicates() || one.closing_notice().is_some());
-    let policies = use_query_if(has_policy.then_some(CheckPolicies { post: Some(post), repost: None }));
     let mut notes = Vec::new();
     if is_ready && !props.scheduled {
         notes = doubts(draft, &open, texts);
-        notes.extend(policies.data.unwrap_or_default().iter().map(|warning| warning.message.clone()));
+        notes.extend(details.iter().flat_map(|details| &details.policies).map(|warning| warning.message.clone()));
         notes.extend((draft.at <= clock.now).then(|| t.passed().to_owned()));
     }
-    let wrong_days = stored.as_ref().and_then(|stored| {
+    let wrong_days = stored.and_then(|stored| {
         let day = stored.post.schedule.as_ref().map_or(draft.when.local, |schedule| schedule.local).date();
         Some(stored.post.draft.days).filter(|days| !days.contains(day))
     });
@@ -249,7 +250,7 @@ pub fn Card(props: &Props) -> Html {
     let in_checked =
         html! { if !confirmed.is_empty() { <ul class="planned-warnings">{ for confirmed.iter().map(warning) }</ul> } };
 
-    let captions = match &stored {
+    let captions = match stored {
         Some(stored) => texts_of(&stored.post.draft.base),
         None => vec![(Place::Part(0), draft.text.as_str())],
     };
@@ -269,13 +270,13 @@ pub fn Card(props: &Props) -> Html {
         Stage::Ready if props.scheduled || draft.story_of.is_some() => None,
         Stage::Ready => draft.kept.then(|| t.kept()),
     };
-    let status = stored.as_ref().filter(|_| props.scheduled).map(|stored| stored.post.status);
+    let status = stored.filter(|_| props.scheduled).map(|stored| stored.post.status);
     let status = status.map(|status| match status {
         PostStatus::Scheduled if props.clients.is_stopped(post) => props.clients.stop_sign(),
         _ => html! { <Status {status} /> },
     });
     let asks_for_change = props.clients.state(post) == Some(ClientState::ChangesRequested);
-    let at = stored.as_ref().and_then(|stored| stored.post.schedule.as_ref()).map_or(draft.at, |schedule| schedule.at);
+    let at = stored.and_then(|stored| stored.post.schedule.as_ref()).map_or(draft.at, |schedule| schedule.at);
     let moment = clock.moment(at);
     let onreschedule = props.may_confirm.then(|| props.act.reform(move |()| (post, Act::Reschedule)));
     let class = classes!(
@@ -341,7 +342,7 @@ pub fn Card(props: &Props) -> Html {
                     <ul>{ for notes.into_iter().map(|note| html! { <li class="row"><Glyph icon={Icon::Warning} /><bdi>{ note }</bdi></li> }) }</ul>
                     if offers_keep { <div class="row">{ keep }</div> }
                     if is_missed { { versions(&draft.versions, texts) } }
-                    if let Some(stored) = stored.clone().filter(|_| is_missed && may_edit) { <SettleVersions {stored} /> }
+                    if let Some(stored) = stored.filter(|_| is_missed && may_edit) { <SettleVersions stored={Rc::new(stored.clone())} /> }
                 </div>
             }
             if !fixed.is_empty() {

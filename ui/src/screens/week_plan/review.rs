@@ -1,10 +1,12 @@
 //! One persona's weeks: the header, the posts or the month's grid with the editor beside them, and the bar that schedules them.
 
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
 use contract::accounts::ListAccounts;
 use contract::plan_warnings::ListPlanWarnings;
 use contract::week_plan::{DiscardPlannedDrafts, PlanRun, PlannedDraftView};
-use contract::week_schedule::GetWeekReels;
-use contract::week_schedule::Hold;
+use contract::week_schedule::{GetPostDetails, GetWeekReels, Hold, PostDetails};
 use domain::id::{PersonaId, PostId};
 use gloo_timers::callback::Timeout;
 use ui_state::screens::week_plan::calendar::title;
@@ -30,7 +32,7 @@ use super::settings::SettingsMenus;
 use super::side::{self, Side};
 use super::unchecked::{MissedLastLook, Unchecked};
 use super::writing::{Shown, use_writing};
-use crate::backend::{use_query, use_query_for};
+use crate::backend::{use_fresh_query_if, use_query, use_query_for};
 use crate::components::{Bar, Glyph, Icon, IconButton, Menu, MenuItem, Skeleton, UnplannedAccounts, view};
 use crate::frame::context::{use_commands, use_frame};
 use crate::frame::dialogs::{Door, use_door};
@@ -68,6 +70,18 @@ fn use_until_read(is_running: bool, is_fetching: bool) -> bool {
         move || drop(timer)
     });
     is_writing
+}
+
+/// What the full tiles show of their posts.
+#[hook]
+fn use_details(posts: BTreeSet<PostId>) -> Rc<BTreeMap<PostId, Rc<PostDetails>>> {
+    let posts: Vec<PostId> = posts.into_iter().take(GetPostDetails::POSTS_MAX).collect();
+    // an earlier list's cached answer may be older than the one that is shown
+    let query = use_fresh_query_if((!posts.is_empty()).then_some(GetPostDetails { posts }));
+    use_memo(query, |query| {
+        let all = query.data.iter().flat_map(|all| all.iter());
+        all.map(|details| (details.view.post.id, Rc::new(details.clone()))).collect::<BTreeMap<_, _>>()
+    })
 }
 
 /// The editor narrows the grid, which moves the tile of the post that it shows.
@@ -182,6 +196,8 @@ pub fn Review(props: &Props) -> Html {
     let days_of_cells = cells.iter().map(|cell| (cell.post, day_of(cell, &clock))).collect();
     let selection = use_selection(days_of_cells, period, draft_ids.len(), is_active);
     let tile = tile_beside(&tile_door, has_month && is_active, &selection);
+    let has_tile = |post: &PostId| has_grid && (!has_month || (tile.is_open && Some(*post) == selection.current()));
+    let details = use_details(posts.iter().map(|post| post.post).filter(has_tile).collect());
     let place = cells.iter().position(|cell| Some(cell.post) == *writing.added);
     use_reveal_added(writing.added.clone(), place.filter(|_| is_active));
     let acts = use_acts(&panel, selection.select.clone(), ask_why.reform(Some));
@@ -241,7 +257,7 @@ pub fn Review(props: &Props) -> Html {
         let checks = checks.drafts.iter().chain(&checks.scheduled).find(|checks| checks.post == post).cloned();
         let is_refused = scheduling.held.iter().any(|(_, held)| held.post == post && held.hold == Hold::Rule);
         html! {
-            <Card key={post.to_string()} draft={draft.clone()} {checks} {lacks_word_lists} {stage} {is_current} may_ask={may_edit} {scheduled}
+            <Card key={post.to_string()} draft={draft.clone()} details={details.get(&post).cloned()} {checks} {lacks_word_lists} {stage} {is_current} may_ask={may_edit} {scheduled}
                 may_edit={may_edit && !scheduled} may_confirm={may_edit && scheduled} {is_refused} clients={clients.clone()} onsend={client_menu.send.clone()} act={acts.run.clone()} />
         }
     };

@@ -12,6 +12,7 @@ mod compose;
 mod correct;
 mod customer_question;
 mod customers;
+mod details;
 mod doubts;
 mod events;
 mod feedback;
@@ -90,6 +91,7 @@ use jiff::civil::Date;
 
 pub use self::import::import_plan;
 pub use self::own::{OwnKind, OwnWords, draft_own_words};
+pub(crate) use self::photos::used_photos;
 pub use self::reminder::remind;
 pub use self::reviews::{follow_reviews, forget_reviews};
 use self::stored::{Entry, Times};

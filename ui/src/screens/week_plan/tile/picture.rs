@@ -1,14 +1,15 @@
 //! A post's pictures one at a time, and the ways to change them.
 
-use contract::image_cards::{FindCards, FoundCard};
+use contract::image_cards::FoundCard;
 use contract::looks::{ChangePhoto, GetCardDesign, NextDesign, PictureChanged};
-use contract::posts::{GetImage, ImageSize, PostView};
+use contract::posts::{ImageSize, PostView};
 use contract::week_plan::PlannedDraftView;
+use contract::week_schedule::PostDetails;
 use contract::{ApiError, Command};
 use domain::document::reel::Reel;
 use domain::id::{DocumentId, MediaId, PersonaId, PostId};
 use domain::image_cards::Slide;
-use domain::looks::{Layout, PHOTO_WIDTH_MIN};
+use domain::looks::Layout;
 use domain::post::Image;
 use ui_state::screens::looks::{ANOTHER_DESIGN, CHANGE_PHOTO, EDIT_WORDS, NEXT_SLIDE, PREVIOUS_SLIDE};
 use web_sys::File;
@@ -17,7 +18,7 @@ use yew::prelude::*;
 use super::photos::Photos;
 use super::reel;
 use super::words::Words;
-use crate::backend::{Action, call, use_action, use_query, use_query_if};
+use crate::backend::{Action, call, use_action, use_query};
 use crate::components::{Glyph, Icon, Picture};
 use crate::files;
 use crate::frame::context::{Bound, Toaster, use_commands, use_frame};
@@ -160,16 +161,13 @@ fn arrow(class: &'static str, icon: Icon, label: &'static str, run: &Callback<()
 struct SmallPhotoProps {
     card: DocumentId,
     slide: usize,
-    photo: MediaId,
 }
 
-/// Nothing, unless the card's photo is too small for its width.
+/// For a slide whose photo is narrow. Says so unless its layout hides that.
 #[component]
-fn SmallPhoto(&SmallPhotoProps { card, slide, photo }: &SmallPhotoProps) -> Html {
+fn SmallPhoto(&SmallPhotoProps { card, slide }: &SmallPhotoProps) -> Html {
     let texts = use_texts();
-    let image = use_query(GetImage { media: photo, size: ImageSize::Thumb }).data;
-    let is_small = image.is_some_and(|image| image.width < PHOTO_WIDTH_MIN);
-    let design = use_query_if(is_small.then_some(GetCardDesign { card })).data.filter(|_| is_small);
+    let design = use_query(GetCardDesign { card }).data;
     let design = design.as_deref().and_then(|card| card.designs.get(slide));
     // a darkened photo bears more enlarging
     let is_limited = design.is_some_and(|design| design.layout != Some(Layout::Backdrop));
@@ -215,9 +213,14 @@ fn panel(which: Panel, shown: &Shown<'_>, anchor: NodeRef, changer: &Changer) ->
     }
 }
 
-/// `stored` has all of the post's pictures, once it is loaded. The keys are bound while it `is_current`.
+/// `details` has all of the post's pictures, once it is loaded. The keys are bound while it `is_current`.
 #[hook]
-pub fn use_pictures(draft: &PlannedDraftView, stored: Option<&PostView>, may_edit: bool, is_current: bool) -> Pictures {
+pub fn use_pictures(
+    draft: &PlannedDraftView,
+    details: Option<&PostDetails>,
+    may_edit: bool,
+    is_current: bool,
+) -> Pictures {
     let (texts, _, toaster) = use_frame();
     let t = texts.post_tile;
     let anchor = use_node_ref();
@@ -229,17 +232,15 @@ pub fn use_pictures(draft: &PlannedDraftView, stored: Option<&PostView>, may_edi
     let chosen_place = use_state_eq(|| 0_usize);
     let choose_place = chosen_place.setter().to_callback();
 
+    let stored = details.map(|details| &details.view);
     let images = images_of(draft, stored);
     let count = images.len();
     let index = (*chosen).min(count.saturating_sub(1));
     let image = images.get(index);
     let media = image.map(|image| image.media);
-    let lookup = FindCards { media: images.iter().map(|image| image.media).collect() };
-    let cards = use_query_if((may_edit && count > 0).then_some(lookup));
+    let cards = details.filter(|_| may_edit).map(|details| details.cards.as_slice()).unwrap_or_default();
     // the engine changes the first card, and a post's own photos only if it has none
-    let first_card = images.iter().find_map(|image| {
-        cards.data.as_deref().and_then(|cards| cards.iter().find(|found| found.slide_of(image.media).is_some()))
-    });
+    let first_card = images.iter().find_map(|image| cards.iter().find(|found| found.slide_of(image.media).is_some()));
     let slide = first_card.zip(media).and_then(|(found, media)| found.slide_of(media));
     let card = first_card.zip(slide).and_then(|(found, slide)| Some((found, found.card.text.slides.get(slide)?)));
     let file = stored.and_then(|stored| stored.media.iter().find(|file| Some(file.id) == media));
@@ -262,7 +263,7 @@ pub fn use_pictures(draft: &PlannedDraftView, stored: Option<&PostView>, may_edi
         open,
     };
 
-    let is_known = image.is_none() || (stored.is_some() && (cards.data.is_some() || cards.error.is_some()));
+    let is_known = image.is_none() || details.is_some();
     let pick = takes_photo.then(|| changer.open.reform(|()| Some(Panel::Photos)));
     let edit_words = card.filter(|_| may_edit).map(|_| changer.open.reform(|()| Some(Panel::Words)));
     let next_design = card.filter(|_| may_edit).map(|_| changer.callback(|this, ()| this.next_design()));
@@ -286,7 +287,8 @@ pub fn use_pictures(draft: &PlannedDraftView, stored: Option<&PostView>, may_edi
     let shot = draft.topic.shot.as_ref().filter(|_| photo.is_none() && !draft.edited);
     let shot = shot.map(|shot| if shot.what.is_empty() { shot.how.as_str() } else { shot.what.as_str() });
     let shown = Shown { media, card, photo, shot };
-    let is_busy = changer.action.is_busy() || cards.previous;
+    let is_busy = changer.action.is_busy();
+    let is_narrow = details.zip(photo).is_some_and(|(details, photo)| details.narrow_photos.contains(&photo));
     let frame = html! {
         <div ref={anchor.clone()} class={classes!("planned-frame", image.is_none().then_some("bare"))} aria-busy={is_busy.then_some("true")}>
             if let Some((reel, image)) = reel.as_ref().zip(image) {
@@ -314,8 +316,8 @@ pub fn use_pictures(draft: &PlannedDraftView, stored: Option<&PostView>, may_edi
     let hint = html! {
         if reel.as_ref().is_some_and(|reel| reel.is_silent) {
             { reel::silence(edit_reel.as_ref(), texts) }
-        } else if let Some(((found, _), photo)) = card.zip(photo).filter(|((_, slide), _)| slide.more_photos.is_empty()) {
-            <SmallPhoto card={found.card.id} slide={changer.slide} {photo} />
+        } else if let Some((found, _)) = card.filter(|(_, slide)| is_narrow && slide.more_photos.is_empty()) {
+            <SmallPhoto card={found.card.id} slide={changer.slide} />
         }
     };
     Pictures {
