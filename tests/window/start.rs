@@ -95,4 +95,10 @@ fn the_shell_answers_those_calls_ahead_and_other_screens_load_on_intent() {
     let point = "document.querySelector('.side a[href=\"#/settings\"]').dispatchEvent(new Event('pointerover', { bubbles: true }))";
     window.script(point, &[]);
     until("the settings' code is loaded", 3 * PATIENCE, || loaded_groups(&window).contains("settings").then_some(()));
+
+    window.show("#/accounts", ".bar h1");
+    assert!(!loaded_groups(&window).contains("forms"), "a dialog's code is loaded only when it is opened");
+    window.button("Connect an account").click();
+    until("the dialog's code is loaded", 3 * PATIENCE, || loaded_groups(&window).contains("forms").then_some(()));
+    window.find("//dialog[@open]");
 }

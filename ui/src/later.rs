@@ -1,6 +1,7 @@
 //! Loads the code of [`crate::parts`] when it is needed, or a moment before (ADR 200). Loaded code costs memory for as long as the
 //! page lives, so only what is used every day is loaded unasked.
 
+use std::any::{Any, TypeId};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -11,6 +12,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::platform::spawn_local;
 use yew::prelude::*;
+use yew::virtual_dom::VChild;
 use yew_router::Routable;
 
 use crate::components::ErrorPanel;
@@ -64,6 +66,10 @@ pub fn use_loading_ahead() {
         });
         move || drop(listeners)
     });
+}
+
+pub fn load_plan_ahead() {
+    load_ahead(&[Group::Plan]);
 }
 
 fn load_ahead(groups: &'static [Group]) {
@@ -149,5 +155,47 @@ pub fn Later(props: &LaterProps) -> Html {
             html! { <ErrorPanel {error} retry={fetch} /> }
         }
         None => props.meanwhile.clone(),
+    }
+}
+
+/// The type and the props of an [`OnDemand`]. They are erased, so that the first WASM file needs no code for them.
+#[derive(Clone)]
+pub struct Demand {
+    component: TypeId,
+    props: Rc<dyn Any>,
+}
+
+impl Demand {
+    pub fn is<C: 'static>(&self) -> bool {
+        self.component == TypeId::of::<C>()
+    }
+}
+
+impl PartialEq for Demand {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.props, &other.props)
+    }
+}
+
+/// Takes the props of `C`, and draws it once its code is there. A group in [`crate::parts`] must list it after `with`.
+#[component]
+pub fn OnDemand<C>(props: &C::Properties) -> Html
+where
+    C: FunctionProvider + 'static,
+    C::Properties: Clone,
+{
+    let demand = Demand { component: TypeId::of::<OnDemand<C>>(), props: Rc::new(props.clone()) };
+    html! { <Later part={Part::Component(demand)} /> }
+}
+
+impl<C> OnDemand<C>
+where
+    C: FunctionProvider + 'static,
+    C::Properties: Clone,
+{
+    /// Brings the code of `C` into the caller's WASM file.
+    pub fn draw(demand: &Demand) -> Html {
+        let props = demand.props.downcast_ref::<C::Properties>().cloned();
+        props.map(|props| VChild::<C>::new(props, None)).unwrap_or_default()
     }
 }

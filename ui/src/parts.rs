@@ -18,6 +18,7 @@ use crate::frame::context::Offers;
 use crate::frame::persona_switcher::{FailedElsewhere, NewPersona, PersonaFinder};
 use crate::frame::{DialogsProps, Palette, Shortcuts};
 use crate::i18n::Texts;
+use crate::later::Demand;
 use crate::route::Route;
 use crate::screens;
 use crate::screens::backup::BackupsDialog;
@@ -38,6 +39,8 @@ use crate::screens::trash::TrashDialog;
 #[derive(Clone, PartialEq)]
 pub enum Part {
     Screen(Route),
+    /// A dialog or a tab that its screen doesn't need for its first paint.
+    Component(Demand),
     /// The editor beside the calendar, and the post that it starts with.
     Editor(Option<PostId>, Host),
     Welcome,
@@ -76,9 +79,11 @@ pub enum Part {
 
 /// Makes each group a split point. Code that several groups use becomes one file for each combination of them, so a group names
 /// the one that it builds `on` and takes all of that one's code, which leaves few combinations. A first visit waits for all of it, so
-/// a screen without the editor builds on the calendar, which is loaded at rest.
+/// a screen without the editor builds on the calendar, which is loaded at rest. `with` lists the group's `OnDemand` components.
 macro_rules! groups {
-    ($($group:ident in $module:ident on $base:ident { $($part:pat $(if $guard:expr)? => $html:expr,)+ })+) => {
+    ($($group:ident in $module:ident on $base:ident $(with [$($component:ty),+])? {
+        $($part:pat $(if $guard:expr)? => $html:expr,)*
+    })+) => {
         /// Parts whose code is loaded together.
         #[derive(Clone, Copy, PartialEq, Eq)]
         pub enum Group {
@@ -91,7 +96,8 @@ macro_rules! groups {
             #[allow(unused_variables, clippy::match_same_arms, reason = "the same patterns draw the parts")]
             pub fn of(part: &Part) -> Self {
                 match part {
-                    $($($part $(if $guard)? => Self::$group,)+)+
+                    $($($(Part::Component(demand) if demand.is::<$component>() => Self::$group,)+)?)+
+                    $($($part $(if $guard)? => Self::$group,)*)+
                 }
             }
 
@@ -119,7 +125,8 @@ macro_rules! groups {
             #[inline(never)]
             fn $module(part: Part) -> Html {
                 match part {
-                    $($part $(if $guard)? => $html,)+
+                    $($(Part::Component(demand) if demand.is::<$component>() => <$component>::draw(&demand),)+)?
+                    $($part $(if $guard)? => $html,)*
                     other => $base(other),
                 }
             }
@@ -163,8 +170,8 @@ groups! {
         Part::Today(rest) => rest.draw(),
         Part::Palette(open, onclose, offers) => html! { <Palette {open} {onclose} {offers} /> },
         Part::PlanWeekCommand => html! { <screens::week_plan::PlanWeekCommand /> },
-        // the frame draws these itself
-        Part::Screen(Route::Today | Route::Welcome | Route::Nowhere) => Html::default(),
+        // the frame draws these screens itself, and every component is in a later group
+        Part::Screen(Route::Today | Route::Welcome | Route::Nowhere) | Part::Component(_) => Html::default(),
     }
     Start in start on today {
         Part::Welcome => html! { <screens::welcome::WelcomeScreen /> },
@@ -172,11 +179,18 @@ groups! {
         Part::StartError(props) => html! { <StartError ..props /> },
         Part::Screen(Route::Vault) => html! { <screens::vault::VaultScreen /> },
     }
-    Review in review on calendar {
+    Inbox in inbox on calendar {
         Part::Screen(Route::Inbox) => html! { <screens::inbox::InboxScreen /> },
-        Part::Screen(Route::Approvals) => html! { <screens::approvals::ApprovalsScreen /> },
+    }
+    Ideas in ideas on calendar {
         Part::Screen(Route::Ideas) => html! { <screens::ideas::IdeasScreen /> },
+        Part::Screen(Route::Automations) => html! { <screens::automations::AutomationsScreen /> },
+    }
+    Library in library on ideas {
         Part::Screen(Route::Library) => html! { <screens::library::LibraryScreen /> },
+    }
+    Review in review on inbox {
+        Part::Screen(Route::Approvals) => html! { <screens::approvals::ApprovalsScreen /> },
         Part::Screen(Route::InstagramGrid) => html! { <screens::instagram_grid::InstagramGridScreen /> },
         Part::Screen(Route::Post { post }) if post.is_edit() => html! { <screens::edits::OpenEdit {post} /> },
         Part::Screen(Route::Post { post }) if post.is_repost() => html! { <screens::reposts::RepostScreen {post} /> },
@@ -188,7 +202,7 @@ groups! {
     Calendar in calendar on today {
         Part::Screen(Route::Calendar) => html! { <screens::calendar::CalendarScreen /> },
     }
-    Compose in compose on calendar {
+    Compose in compose on calendar with [screens::manual::UploadDialog] {
         Part::Editor(post, host) => html! { <screens::compose::HostedEditor {post} {host} /> },
         Part::DesignButton(media) => html! { <screens::cards::DesignButton {media} /> },
         Part::ManualPost(post, job, onclose) => html! { <screens::manual::ManualSheet {post} {job} {onclose} /> },
@@ -201,22 +215,27 @@ groups! {
     Insights in insights on calendar {
         Part::Screen(Route::Insights) => html! { <screens::insights::InsightsScreen /> },
         Part::AddEnquiry(onclose) => html! { <screens::insights::EnquiryDialog {onclose} /> },
+    }
+    Listening in listening on insights {
         Part::Screen(Route::Trends) => html! { <screens::trends::TrendsScreen /> },
         Part::Screen(Route::Listening) => html! { <screens::listening::ListeningScreen /> },
-        Part::Screen(Route::Automations) => html! { <screens::automations::AutomationsScreen /> },
     }
     Settings in settings on calendar {
         Part::Screen(Route::Accounts) => html! { <screens::accounts::AccountsScreen /> },
+        Part::Screen(Route::Settings) => html! { <screens::settings::GeneralSettings /> },
+    }
+    Personas in personas on settings {
         Part::Screen(
             tab @ (Route::Personas | Route::Audiences | Route::Facts | Route::Queues | Route::Brand | Route::Shared)
         ) => html! { <screens::personas::PersonasScreen {tab} /> },
+    }
+    Setup in setup on personas with [screens::facts::PersonaFacts, screens::personas::BrandTab, screens::audiences::Audiences] {
         Part::Screen(Route::Website) => html! { <screens::website::WebsiteScreen /> },
         Part::Screen(Route::Team) => html! {
             <ContextProvider<PersonaScope> context={PersonaScope(None)}><screens::team::TeamScreen /></ContextProvider<PersonaScope>>
         },
         Part::Screen(
-            page @ (Route::Settings
-                | Route::Publishing
+            page @ (Route::Publishing
                 | Route::Notifications
                 | Route::Ai
                 | Route::Data
@@ -235,6 +254,29 @@ groups! {
     Help in help on calendar {
         Part::Screen(Route::Help) => html! { <screens::help::HelpScreen /> },
     }
+    Forms in forms on calendar with [
+        screens::accounts::ConnectDialog,
+        screens::accounts::data_sources::DataSourcesDialog,
+        screens::assistant::WhoWrites,
+        screens::automations::Editor,
+        screens::automations::SignOffDialog,
+        screens::campaigns::CampaignForm,
+        screens::client_review::AnswerDialog,
+        screens::client_review::SendDialog,
+        screens::dates::DatesDialog,
+        screens::inbox::SettingsDialog,
+        screens::insights_files::ImportDialog,
+        screens::insights_files::ReportDialog
+    ] {}
+    Editors in editors on compose with [
+        screens::cards::CardDialog,
+        screens::cards::FrameDialog,
+        screens::crop::CropDialog,
+        screens::looks::PhotoPicker,
+        screens::photos::PhotosDialog,
+        screens::reels::ReelDialog,
+        screens::video_editor::VideoEditor
+    ] {}
     Dialogs in dialogs on compose {
         Part::Ask(open, onclose) => html! { <screens::ask::AskPanel {open} {onclose} /> },
         Part::Backups(starts_changing, onclose) => html! { <BackupsDialog {starts_changing} {onclose} /> },

@@ -12,6 +12,7 @@ use crate::backend::{call, use_query};
 use crate::components::{Avatar, Button, Dialog, Field, Icon, Notice, NoticeTone, Skeleton, Switch, TextInput, view};
 use crate::frame::context::use_frame;
 use crate::i18n::{grouped, use_texts};
+use crate::later::OnDemand;
 
 /// Whether a collection that was started here is running, and how to start one. No accounts means all.
 #[hook]
@@ -57,13 +58,15 @@ pub fn DataSourcesButton() -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub onclose: Callback<()>,
 }
 
+pub type DataSourcesDialog = OnDemand<LoadedDataSourcesDialog>;
+
 #[component]
-pub fn DataSourcesDialog(props: &Props) -> Html {
+pub fn LoadedDataSourcesDialog(props: &Props) -> Html {
     let (texts, clock, toaster) = use_frame();
     let query = use_query(GetCollection {});
     let (collecting, oncollect) = use_collect();

@@ -30,6 +30,7 @@ use crate::components::{Button, Dialog, Look, use_focus_on_step};
 use crate::frame::context::{Toaster, use_frame};
 use crate::frame::persona::use_persona;
 use crate::i18n::Texts;
+use crate::later::OnDemand;
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct Props {
@@ -51,8 +52,10 @@ pub const TESTED_AT_ONCE: usize = 3;
 pub const ASK_MS: u32 = 700;
 
 /// After an existing account is connected, it asks about the posts that stayed manual.
+pub type ConnectDialog = OnDemand<LoadedConnectDialog>;
+
 #[component]
-pub fn ConnectDialog(props: &Props) -> Html {
+pub fn LoadedConnectDialog(props: &Props) -> Html {
     let connected = use_state_eq(Vec::<AccountId>::new);
     if !connected.is_empty() {
         let accounts = (*connected).clone();

@@ -21,4 +21,5 @@ pub use self::paste::ChatPaste;
 pub use self::settings::AiSettings;
 pub use self::suggestion::{Assisted, failure, is_usable, verdict};
 pub use self::weekly::WeeklyOffer;
+pub use self::who_writes::WhoWrites;
 pub use self::writer::{Purpose, Who, Writer, WriterControl, WriterFailure, WriterNeeded, use_writer};

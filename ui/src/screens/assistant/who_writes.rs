@@ -15,9 +15,10 @@ use crate::backend::use_action;
 use crate::components::{Button, Dialog, Glyph, Icon, Look, Notice};
 use crate::frame::context::use_frame;
 use crate::i18n::use_texts;
+use crate::later::OnDemand;
 use crate::platform;
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub assistant: Rc<Assistant>,
     pub purpose: Purpose,
@@ -29,8 +30,10 @@ pub struct Props {
     pub onclose: Callback<()>,
 }
 
+pub type WhoWrites = OnDemand<LoadedWhoWrites>;
+
 #[component]
-pub fn WhoWrites(props: &Props) -> Html {
+pub fn LoadedWhoWrites(props: &Props) -> Html {
     let (texts, ..) = use_frame();
     let t = texts.model_setup;
     let Props { assistant, purpose, is_local_only, onchosen, .. } = props;

@@ -17,6 +17,7 @@ use crate::backend::{use_query, use_query_for};
 use crate::components::{Button, Dot, Empty, Icon, IconButton, Look, Skeleton, view};
 use crate::frame::context::{Bound, Clock, use_commands, use_frame};
 use crate::frame::team::use_team;
+use crate::later::OnDemand;
 use crate::platform;
 use crate::state::keys::Cmd;
 use crate::state::time;
@@ -24,14 +25,16 @@ use crate::state::time;
 /// What the form edits: a stored audience, or a new one.
 type Editing = (Option<DocumentId>, Audience);
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub persona: Option<PersonaId>,
 }
 
 /// A persona's audiences, and the shared ones.
+pub type Audiences = OnDemand<LoadedAudiences>;
+
 #[component]
-pub fn Audiences(props: &Props) -> Html {
+pub fn LoadedAudiences(props: &Props) -> Html {
     let (texts, clock, toaster) = use_frame();
     let t = &texts.audiences;
     let persona = props.persona;

@@ -26,6 +26,7 @@ use crate::backend::{call, use_query};
 use crate::components::{Button, Field, FormDialog, Icon, IconButton, Select, Switch, TextInput};
 use crate::frame::context::{Undoable, use_frame, use_program};
 use crate::frame::team::use_team;
+use crate::later::OnDemand;
 use crate::screens::assistant::WriterNeeded;
 
 impl Undoable for AutomationSaved {
@@ -34,7 +35,7 @@ impl Undoable for AutomationSaved {
     }
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     /// `None` adds one.
     pub automation: Option<DocumentId>,
@@ -53,8 +54,10 @@ fn change<T: 'static>(form: &UseStateHandle<Form>, edit: impl Fn(&mut Form, T) +
     })
 }
 
+pub type Editor = OnDemand<LoadedEditor>;
+
 #[component]
-pub fn Editor(props: &Props) -> Html {
+pub fn LoadedEditor(props: &Props) -> Html {
     let (texts, clock, toaster) = use_frame();
     let t = texts.automations;
     let personas = use_query(ListPersonas {}).data.unwrap_or_default();

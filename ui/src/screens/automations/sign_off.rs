@@ -8,16 +8,19 @@ use super::choices::Names;
 use super::sentence::sentence;
 use crate::components::{Confirm, Switch};
 use crate::frame::context::use_frame;
+use crate::later::OnDemand;
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub rule: AutomationView,
     pub names: Names,
     pub onclose: Callback<()>,
 }
 
+pub type SignOffDialog = OnDemand<LoadedSignOffDialog>;
+
 #[component]
-pub fn SignOffDialog(props: &Props) -> Html {
+pub fn LoadedSignOffDialog(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = texts.automations;
     // the version that was opened: an edit that arrives meanwhile is refused, not signed

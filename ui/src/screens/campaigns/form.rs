@@ -18,6 +18,7 @@ use crate::components::{
 use crate::frame::context::{Undoable, use_frame};
 use crate::frame::persona::use_persona;
 use crate::i18n::{Texts, problem};
+use crate::later::OnDemand;
 use crate::screens::week_plan::{PromotionHint, corrected_sentence};
 use crate::state::month::moved;
 
@@ -81,14 +82,16 @@ fn slug(name: &str) -> String {
     words.collect::<Vec<_>>().join("-").to_lowercase()
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub start: Editing,
     pub onclose: Callback<()>,
 }
 
+pub type CampaignForm = OnDemand<LoadedCampaignForm>;
+
 #[component]
-pub fn CampaignForm(props: &Props) -> Html {
+pub fn LoadedCampaignForm(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let (t, campaign) = (&texts.campaigns, props.start.id);
     let personas = use_query(ListPersonas {}).data.unwrap_or_default();

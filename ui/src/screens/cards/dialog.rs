@@ -22,6 +22,7 @@ use crate::backend::{use_action, use_fresh_query_if, use_query};
 use crate::components::{Button, Dialog, Look, Notice, NoticeTone, Skeleton, TextInput, view};
 use crate::frame::context::use_frame;
 use crate::i18n::use_texts;
+use crate::later::OnDemand;
 use crate::platform;
 
 #[derive(Properties, Clone, PartialEq)]
@@ -44,8 +45,10 @@ pub struct Props {
     pub onclose: Callback<()>,
 }
 
+pub type CardDialog = OnDemand<LoadedCardDialog>;
+
 #[component]
-pub fn CardDialog(props: &Props) -> Html {
+pub fn LoadedCardDialog(props: &Props) -> Html {
     let texts = use_texts();
     let stored = use_fresh_query_if(props.stored.map(|card| GetCardDesign { card }));
     let start = match &stored.data {

@@ -18,8 +18,9 @@ use super::stage::Stage;
 use crate::backend::{use_action, use_query};
 use crate::components::{Button, Dialog, Look, Notice, NoticeTone, Skeleton, view};
 use crate::i18n::use_texts;
+use crate::later::OnDemand;
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub post: PostId,
     pub card: Typed<ImageCard>,
@@ -30,8 +31,10 @@ pub struct Props {
     pub onclose: Callback<()>,
 }
 
+pub type FrameDialog = OnDemand<LoadedFrameDialog>;
+
 #[component]
-pub fn FrameDialog(props: &Props) -> Html {
+pub fn LoadedFrameDialog(props: &Props) -> Html {
     let texts = use_texts();
     let stored = use_query(GetCardDesign { card: props.card.id });
     let templates = use_query(ListCardTemplates { persona: None, several_photos: true }).data.unwrap_or_default();

@@ -22,6 +22,7 @@ use crate::components::{
 };
 use crate::frame::context::use_frame;
 use crate::i18n::Texts;
+use crate::later::OnDemand;
 
 /// Text that grows by so many bytes at once was pasted.
 const PASTED_FROM: usize = 20;
@@ -29,7 +30,7 @@ const PASTED_FROM: usize = 20;
 /// Answers by number that aren't saved yet. They are saved together, so that "all except 3" never lets 3 go.
 type Ticks = BTreeMap<u32, Option<bool>>;
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub review: Option<DocumentId>,
     /// What was pasted before it opened.
@@ -38,8 +39,10 @@ pub struct Props {
     pub onclose: Callback<()>,
 }
 
+pub type AnswerDialog = OnDemand<LoadedAnswerDialog>;
+
 #[component]
-pub fn AnswerDialog(props: &Props) -> Html {
+pub fn LoadedAnswerDialog(props: &Props) -> Html {
     let (texts, clock, toaster) = use_frame();
     let t = texts.client_review;
     let reviews = use_query(ListClientReviews {});

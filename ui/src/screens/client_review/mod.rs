@@ -16,7 +16,7 @@ use jiff::civil::Date;
 use ui_state::screens::calendar::texts::SEND_TO_CLIENT;
 use yew::prelude::*;
 
-use self::answer::AnswerDialog;
+pub use self::answer::AnswerDialog;
 pub use self::follow_up::schedule_approved;
 pub use self::marks::{ClientMarks, ClientNote, UnlessStopped, use_client_marks, use_client_standing};
 pub use self::send::SendDialog;

@@ -24,12 +24,13 @@ use crate::components::{
 use crate::frame::context::use_frame;
 use crate::frame::persona::use_persona;
 use crate::i18n::Texts;
+use crate::later::OnDemand;
 use crate::platform;
 use crate::route::Route;
 use crate::screens::export::progress::{Progress, stop};
 use crate::state::browser::is_in_browser;
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub persona: Option<PersonaId>,
     pub from: Date,
@@ -75,8 +76,10 @@ pub(super) fn is_answered(one: &ClientPost) -> bool {
     one.state == ClientState::Approved || is_rejected_as_it_is
 }
 
+pub type SendDialog = OnDemand<LoadedSendDialog>;
+
 #[component]
-pub fn SendDialog(props: &Props) -> Html {
+pub fn LoadedSendDialog(props: &Props) -> Html {
     let (texts, clock, _) = use_frame();
     let t = texts.client_review;
     let (shown, personas) = (use_persona(), use_query(ListPersonas {}).data);

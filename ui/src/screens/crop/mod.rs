@@ -20,6 +20,7 @@ use crate::backend::{call, use_query, use_query_if};
 use crate::components::{Button, Dialog, Field, Icon, Look, Select, view};
 use crate::frame::context::use_frame;
 use crate::i18n::{Texts, grouped};
+use crate::later::OnDemand;
 use crate::screens::cards::use_debounced;
 use crate::state::crop::Frame;
 
@@ -34,7 +35,7 @@ pub struct Cropped {
     pub undo: Option<u64>,
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     /// A still image. One that was cropped before is cropped anew, from the whole picture.
     pub media: Media,
@@ -59,8 +60,10 @@ pub fn can_be_cropped(media: &Media) -> bool {
     media.frames <= 1 && media.kind.mime().starts_with("image/")
 }
 
+pub type CropDialog = OnDemand<LoadedCropDialog>;
+
 #[component]
-pub fn CropDialog(props: &Props) -> Html {
+pub fn LoadedCropDialog(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.crop;
     let made_from = props.media.made_from;

@@ -21,9 +21,10 @@ use crate::frame::context::use_frame;
 use crate::frame::persona::use_persona;
 use crate::frame::team::use_team;
 use crate::i18n::use_texts;
+use crate::later::OnDemand;
 use crate::screens::week_plan::PromotionHint;
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct DatesDialogProps {
     /// By default, the one in the switcher. For all personas, the dialog has a list.
     #[prop_or_default]
@@ -34,8 +35,10 @@ pub struct DatesDialogProps {
     pub onclose: Callback<()>,
 }
 
+pub type DatesDialog = OnDemand<LoadedDatesDialog>;
+
 #[component]
-pub fn DatesDialog(props: &DatesDialogProps) -> Html {
+pub fn LoadedDatesDialog(props: &DatesDialogProps) -> Html {
     let (texts, switched, picked) = (use_texts(), use_persona(), use_state_eq(|| None::<PersonaId>));
     let (t, personas, shows_events) = (texts.dates, use_query(ListPersonas {}).data, use_state_eq(|| props.events));
     let may = use_team().is_none_or(|team| team.role.may_manage_personas());

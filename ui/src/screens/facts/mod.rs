@@ -27,6 +27,7 @@ use crate::components::{Button, Empty, Icon, Look, Skeleton, TextInput, use_pace
 use crate::frame::context::{Bound, Undoable, use_commands};
 use crate::frame::team::use_team;
 use crate::i18n::use_texts;
+use crate::later::OnDemand;
 use crate::state::keys::Cmd;
 const SEARCH_PACE_MS: u32 = 300;
 
@@ -36,13 +37,15 @@ impl Undoable for FactSaved {
     }
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub persona: PersonaId,
 }
 
+pub type PersonaFacts = OnDemand<LoadedPersonaFacts>;
+
 #[component]
-pub fn PersonaFacts(props: &Props) -> Html {
+pub fn LoadedPersonaFacts(props: &Props) -> Html {
     let (t, persona) = (use_texts().facts, props.persona);
     let facts = use_query(ListFacts { persona: Some(persona) });
     let website = use_query(GetWebsite { persona }).data.and_then(|site| (*site).clone());

@@ -33,7 +33,7 @@ use self::board::Board;
 use self::keys::bind;
 pub use self::review::{OpenReply, RepliedTo};
 pub use self::settings::InboxNotifications;
-use self::settings::SettingsDialog;
+pub use self::settings::SettingsDialog;
 pub use self::state::open_with;
 pub use self::today::use_unanswered_rows;
 use crate::backend::{call, use_action, use_query};

@@ -16,6 +16,7 @@ use crate::components::{
 };
 use crate::frame::context::{Clock, Toaster, use_frame};
 use crate::frame::team::use_team;
+use crate::later::OnDemand;
 use crate::route::Route;
 
 const CAPS_MILLS: [u64; 8] = [0, 1_000, 3_000, 5_000, 10_000, 25_000, 50_000, 100_000];
@@ -75,13 +76,15 @@ pub fn InboxNotifications() -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub onclose: Callback<()>,
 }
 
+pub type SettingsDialog = OnDemand<LoadedSettingsDialog>;
+
 #[component]
-pub fn SettingsDialog(props: &Props) -> Html {
+pub fn LoadedSettingsDialog(props: &Props) -> Html {
     let (texts, clock, toaster) = use_frame();
     let t = &texts.inbox;
     let in_team = use_team().is_some();

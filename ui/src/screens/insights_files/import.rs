@@ -15,17 +15,20 @@ use self::preview::{Preview, summary};
 use crate::backend::call;
 use crate::components::{Button, Dialog, Icon, Look, Notice, NoticeTone, Skeleton};
 use crate::frame::context::use_frame;
+use crate::later::OnDemand;
 use crate::screens::export::progress::{Progress, stop};
 use crate::screens::import::file::{Choose, Table};
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub onimported: Callback<MetricsImported>,
     pub onclose: Callback<()>,
 }
 
+pub type ImportDialog = OnDemand<LoadedImportDialog>;
+
 #[component]
-pub fn ImportDialog(props: &Props) -> Html {
+pub fn LoadedImportDialog(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let t = &texts.metrics_import;
     let request = use_state(|| None::<Rc<ImportMetrics>>);

@@ -12,7 +12,7 @@ use jiff::civil::Date;
 use yew::prelude::*;
 
 pub use self::import::ImportDialog;
-use self::report::ReportDialog;
+pub use self::report::ReportDialog;
 use crate::components::{Button, Icon};
 use crate::i18n::use_texts;
 

@@ -22,6 +22,7 @@ use crate::components::{
 };
 use crate::frame::context::{Undoable, use_frame};
 use crate::i18n::problem;
+use crate::later::OnDemand;
 use crate::platform;
 use crate::screens::assistant::{ChatPaste, Purpose, Who, WriterFailure, use_writer};
 use crate::state::browser::is_in_browser;
@@ -64,14 +65,16 @@ fn use_save_key(onsave: Option<Callback<()>>) {
     });
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub start: ReportButtonProps,
     pub onclose: Callback<()>,
 }
 
+pub type ReportDialog = OnDemand<LoadedReportDialog>;
+
 #[component]
-pub fn ReportDialog(props: &Props) -> Html {
+pub fn LoadedReportDialog(props: &Props) -> Html {
     let (texts, clock, toaster) = use_frame();
     let t = &texts.reports;
     let presets = use_query(ListReportPresets {}).data.unwrap_or_default();

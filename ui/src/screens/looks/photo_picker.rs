@@ -12,11 +12,12 @@ use crate::components::{Button, Icon, Look};
 use crate::files;
 use crate::frame::persona::use_persona;
 use crate::i18n::use_texts;
+use crate::later::OnDemand;
 use crate::screens::compose::ShelfDialog;
 
 const STILLS: &[MediaType] = &[MediaType::Jpeg, MediaType::Png, MediaType::Webp];
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     /// Whose photos. By default the chosen persona's.
     pub persona: Option<PersonaId>,
@@ -34,8 +35,10 @@ pub async fn import_photo(file: web_sys::File, persona: Option<PersonaId>) -> Re
     Ok(call_for(persona, ImportImage { name: file.name(), data }).await?.media.id)
 }
 
+pub type PhotoPicker = OnDemand<LoadedPhotoPicker>;
+
 #[component]
-pub fn PhotoPicker(props: &Props) -> Html {
+pub fn LoadedPhotoPicker(props: &Props) -> Html {
     let texts = use_texts();
     let chosen = use_persona();
     let persona = props.persona.or(chosen);

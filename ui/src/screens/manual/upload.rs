@@ -13,6 +13,7 @@ use crate::frame::context::use_frame;
 use crate::frame::dialogs::use_door;
 use crate::frame::persona::use_persona;
 use crate::i18n::{Texts, use_texts};
+use crate::later::OnDemand;
 use crate::screens::alarms::failure_sentence;
 
 #[derive(Properties, PartialEq)]
@@ -33,7 +34,7 @@ pub fn UploadButton(props: &ButtonProps) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     /// By default the chosen or only one. Otherwise the dialog asks.
     #[prop_or_default]
@@ -47,8 +48,10 @@ pub struct Props {
     pub onclose: Callback<()>,
 }
 
+pub type UploadDialog = OnDemand<LoadedUploadDialog>;
+
 #[component]
-pub fn UploadDialog(props: &Props) -> Html {
+pub fn LoadedUploadDialog(props: &Props) -> Html {
     let texts = use_texts();
     let current = use_persona();
     let picked = use_state_eq(|| None::<PersonaId>);

@@ -13,6 +13,7 @@ use crate::backend::use_query;
 use crate::components::{Button, Field, Icon, IconButton, Picture, Skeleton, Swatches, TextInput, view};
 use crate::frame::context::use_frame;
 use crate::frame::persona::use_one_business;
+use crate::later::OnDemand;
 use crate::platform::set_property;
 use crate::screens::looks::PersonaLookPicker;
 use crate::screens::plan::LogoField;
@@ -20,13 +21,15 @@ use crate::screens::plan::LogoField;
 /// What each added colour starts as.
 const STARTS: [&str; PersonaBrand::COLOURS_MAX] = ["#2b55d9", "#e8a33d", "#2f7d5b", "#b84a31", "#6b4fbb", "#444444"];
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub persona: Persona,
 }
 
+pub type BrandTab = OnDemand<LoadedBrandTab>;
+
 #[component]
-pub fn BrandTab(props: &Props) -> Html {
+pub fn LoadedBrandTab(props: &Props) -> Html {
     let brand = use_query(GetPersonaBrand { persona: props.persona.id });
     view(&brand, html! { <Skeleton /> }, |brand| html! { <Form brand={brand.clone()} owner={props.persona.clone()} /> })
 }

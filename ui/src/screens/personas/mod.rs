@@ -13,6 +13,7 @@ use domain::people::{Persona, PersonaColor, PersonaText};
 use ui_state::screens::personas::editing;
 use yew::prelude::*;
 
+pub use self::brand::BrandTab;
 use self::editor::PersonaEditor;
 use crate::backend::{PersonaScope, use_query};
 use crate::components::{Bar, Button, Dot, Empty, Glyph, Icon, Skeleton, To, view};
@@ -220,7 +221,7 @@ pub fn PersonasScreen(props: &Props) -> Html {
             (Route::Queues, ..) => html! { <Queues {key} {persona} /> },
             (Route::Facts, Some(current), _) => html! { <PersonaFacts {key} persona={current.id} /> },
             (Route::Brand, Some(current), _) => html! {
-                <fieldset {key} class="whole" disabled={!may}><brand::BrandTab persona={current.clone()} /></fieldset>
+                <fieldset {key} class="whole" disabled={!may}><BrandTab persona={current.clone()} /></fieldset>
             },
             (Route::Personas, _, Some(editor)) => editor,
             _ if shown.is_some() => Html::default(),

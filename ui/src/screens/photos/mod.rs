@@ -24,6 +24,7 @@ use crate::components::{Button, Dialog, Icon, Look, Menu, MenuItem, Notice, Noti
 use crate::frame::context::use_toaster;
 use crate::frame::persona::use_persona;
 use crate::i18n::{Texts, use_texts};
+use crate::later::OnDemand;
 use crate::platform;
 use crate::screens::assistant::job::use_job;
 use crate::screens::assistant::{ChatPaste, Purpose, Who, WriterFailure, use_writer};
@@ -88,14 +89,16 @@ pub fn PhotosButton() -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct DialogProps {
     pub persona: PersonaId,
     pub onclose: Callback<()>,
 }
 
+pub type PhotosDialog = OnDemand<LoadedPhotosDialog>;
+
 #[component]
-pub fn PhotosDialog(props: &DialogProps) -> Html {
+pub fn LoadedPhotosDialog(props: &DialogProps) -> Html {
     let texts = use_texts();
     html! {
         <Dialog open=true wide=true title={texts.photos.title()} onclose={props.onclose.clone()}>

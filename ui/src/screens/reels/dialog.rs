@@ -21,6 +21,7 @@ use crate::backend::{use_fresh_query_if, use_query_for, use_query_if};
 use crate::components::{Button, Dialog, Glyph, Icon, Look, Notice, NoticeTone, Player, view};
 use crate::frame::context::{Toaster, use_frame};
 use crate::i18n::{Texts, use_texts};
+use crate::later::OnDemand;
 use crate::platform;
 use crate::screens::cards::use_brand;
 
@@ -42,8 +43,10 @@ struct Start {
     render: Option<ReelRender>,
 }
 
+pub type ReelDialog = OnDemand<LoadedReelDialog>;
+
 #[component]
-pub fn ReelDialog(props: &Props) -> Html {
+pub fn LoadedReelDialog(props: &Props) -> Html {
     let texts = use_texts();
     let start = use_mut_ref(|| None::<Rc<Start>>);
     let is_loading = start.borrow().is_none();

@@ -28,6 +28,7 @@ use crate::components::{Bar, Section, Switch, To};
 use crate::frame::context::{use_frame, use_program};
 use crate::frame::simple_view::{Action, use_change_view, use_simple_view};
 use crate::frame::team::{use_team, use_teams};
+use crate::i18n::Texts;
 use crate::route::Route;
 use crate::screen::Entry;
 use crate::screens::alarms::{AlarmPart, AlarmSettings};
@@ -54,13 +55,35 @@ pub struct Props {
     pub page: Route,
 }
 
+fn card(rows: Html) -> Html {
+    html! { <div class="card settings-card">{ rows }</div> }
+}
+
+fn page(route: Route, is_in_team: bool, body: Html, t: &'static Texts) -> Html {
+    let title = Entry::of(route).map_or("", |entry| (entry.label)(t));
+    html! {
+        <>
+            <Bar {title} sub={if is_in_team && route != Route::Data { Html::from(t.settings.all_workspaces()) } else { Html::default() }} />
+            <div class="settings" key={format!("{route:?}")}><div class="settings-column">{ body }</div></div>
+        </>
+    }
+}
+
+/// The first page, which loads without the code of the others.
+#[component]
+pub fn GeneralSettings() -> Html {
+    let (t, ..) = use_frame();
+    let (settings, change) = use_settings();
+    let team = use_team().is_some_and(|team| !team.is_sample());
+    page(Route::Settings, team, card(html! { <You {settings} {change} /> }), t)
+}
+
 #[component]
 pub fn SettingsScreen(props: &Props) -> Html {
     let (t, ..) = use_frame();
     let (settings, change) = use_settings();
     let words = &t.settings;
     let team = use_team().is_some_and(|team| !team.is_sample());
-    let card = |rows: Html| html! { <div class="card settings-card">{ rows }</div> };
     let section = |title: &'static str, rows: Html| html! { <Section {title}>{ card(rows) }</Section> };
     let body = match props.page {
         Route::Publishing => card(html! { <PublishingSection {settings} {change} /> }),
@@ -79,21 +102,14 @@ pub fn SettingsScreen(props: &Props) -> Html {
             { section(t.alarms.heartbeat(), html! { <AlarmSettings part={AlarmPart::Heartbeat} /> }) }
             if !team { { section(t.privacy.retention(), html! { <crate::screens::privacy::PersonalRetention /> }) } }
         </> },
-        Route::About => html! { <>
+        _ => html! { <>
             { card(html! { <About /> }) }
             if !is_in_browser() { { section(t.updates.title(), html! { <updates::Updates {settings} {change} /> }) } }
             // it is opened beside the own profile
             if !team { { section(words.sample(), html! { <Sample /> }) } }
         </> },
-        _ => card(html! { <You {settings} {change} /> }),
     };
-    let title = Entry::of(props.page).map_or("", |entry| (entry.label)(t));
-    html! {
-        <>
-            <Bar {title} sub={if team && props.page != Route::Data { Html::from(words.all_workspaces()) } else { Html::default() }} />
-            <div class="settings" key={format!("{:?}", props.page)}><div class="settings-column">{ body }</div></div>
-        </>
-    }
+    page(props.page, team, body, t)
 }
 
 #[component]

@@ -29,6 +29,7 @@ pub use self::warnings::show_warnings;
 use crate::backend::{PersonaScope, call, use_action};
 use crate::components::{Button, Dialog, Look, Notice, NoticeTone, Segmented, Switch};
 use crate::frame::context::use_frame;
+use crate::later::OnDemand;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Edited {
@@ -39,7 +40,7 @@ pub struct Edited {
     pub caption_file: Option<Media>,
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub media: Media,
     /// The label of the switch that also makes a caption file. Without it, there is no such switch.
@@ -52,8 +53,10 @@ pub struct Props {
     pub onclose: Callback<()>,
 }
 
+pub type VideoEditor = OnDemand<LoadedVideoEditor>;
+
 #[component]
-pub fn VideoEditor(props: &Props) -> Html {
+pub fn LoadedVideoEditor(props: &Props) -> Html {
     let (texts, _, toaster) = use_frame();
     let (t, media) = (texts.video_editor, props.media.id);
     let duration_ms = props.media.video.map_or(0, |video| u32::try_from(video.duration_ms).unwrap_or(u32::MAX));

@@ -19,6 +19,7 @@ use yew::prelude::*;
 use crate::backend::{Query, use_query};
 use crate::frame::context::{Clock, Toaster, use_clock, use_frame};
 use crate::frame::moves::before_move;
+use crate::later::load_plan_ahead;
 use crate::screens::compose::desk::wish_for;
 
 thread_local! {
@@ -55,6 +56,17 @@ pub fn use_with_planned(calendar: Query<Calendar>, filter: &Filter) -> Query<Cal
             }
         });
     Query { data: (*data).clone(), ..calendar }
+}
+
+/// Loads the plan's code while there are drafts to review.
+#[hook]
+pub fn use_plan_ahead() {
+    let has_drafts = use_planned_drafts().data.is_some_and(|planned| !planned.drafts.is_empty());
+    use_effect_with(has_drafts, |has_drafts| {
+        if *has_drafts {
+            load_plan_ahead();
+        }
+    });
 }
 
 /// Moves a planned draft without scheduling it.

@@ -53,7 +53,7 @@ use yew::prelude::*;
 
 pub use self::answer::use_pasted_text;
 use self::calendar::use_planned_drafts;
-pub use self::calendar::{is_planned, move_planned, use_chosen_time, use_with_planned};
+pub use self::calendar::{is_planned, move_planned, use_chosen_time, use_plan_ahead, use_with_planned};
 pub use self::entry::{
     Intent, PlanWeekButton, PlanWeekCommand, use_open_week, use_plan_week, use_planned_week, use_stopped_review_posts,
 };
