@@ -229,3 +229,15 @@ fn clicks_are_compared_with_those_on_the_links_of_the_month_before() {
     let clicks = &february["website_clicks"];
     assert_eq!(json!([clicks["value"], clicks["previous"]]), json!([8, 3]));
 }
+
+#[test]
+fn a_report_in_another_language_warns_in_the_users() {
+    let shop = Shop::new();
+    let linkedin = add_manual(&shop.app, "linkedin", "Bakery");
+    shop.post(&linkedin, "We are hiring");
+    let reply = shop.march("export_report", json!({ "layout": "two_pages", "language": "french" }));
+    let note = "Posts that are counted but have no figures: LinkedIn · Bakery (1).";
+    assert_eq!(reply["warnings"], json!([note]));
+    let pdf = pdf_text(reply["path"].as_str().unwrap());
+    assert!(pdf.contains("Dernier post") && !pdf.contains("no figures"), "{pdf}");
+}

@@ -25,7 +25,7 @@ use crate::query::{
 };
 use crate::search::{ANY_TIME, patterns};
 use crate::sums::{Followers, Slice, account_sums, followers_in, post_sums};
-use crate::unmeasured::missing_figures;
+use crate::unmeasured::{MissingFigures, missing_figures};
 
 const DAILY_MAX: i32 = 120;
 pub(crate) const RANKED: u32 = 5;
@@ -101,22 +101,27 @@ fn has_rank(post: &PostResult, sort: Sort) -> bool {
 #[boxed::boxed]
 pub async fn insights(engine: &Engine, request: &GetInsights) -> Result<Insights, ApiError> {
     let t = engine.texts().metrics();
-    let summed = sum_up_insights(engine, request, true, t).await?;
+    let (summed, _) = sum_up_insights(engine, request, true, t).await?;
     if request.count_once { Ok(count_copies_once(engine, request, summed, t).await?.0) } else { Ok(summed) }
 }
 
-/// As [`insights`] with `count_once`, but its `posts` are the `limit` best ones, each with its totals on all accounts.
+/// As [`insights`] with `count_once`, but its `posts` are the `limit` best ones, each with its totals on all accounts. What
+/// they lack can be worded in another language than `t`'s.
 #[boxed::boxed]
-pub async fn ranked_insights(engine: &Engine, request: &GetInsights, t: MetricsTexts) -> Result<Insights, ApiError> {
-    let summed = sum_up_insights(engine, request, true, t).await?;
+pub async fn ranked_insights(
+    engine: &Engine,
+    request: &GetInsights,
+    t: MetricsTexts,
+) -> Result<(Insights, MissingFigures), ApiError> {
+    let (summed, missing) = sum_up_insights(engine, request, true, t).await?;
     let (once, ranking) = count_copies_once(engine, request, summed, t).await?;
     let limit = request.limit.unwrap_or(LIMIT_DEFAULT) as usize;
-    Ok(Insights { posts: ranking.into_iter().take(limit).map(|whole| whole.post).collect(), ..once })
+    Ok((Insights { posts: ranking.into_iter().take(limit).map(|whole| whole.post).collect(), ..once }, missing))
 }
 
 /// Leaves out the posts without figures, which would lower an average.
 pub async fn measured_insights(engine: &Engine, request: &GetInsights) -> Result<Insights, ApiError> {
-    sum_up_insights(engine, request, false, engine.texts().metrics()).await
+    Ok(sum_up_insights(engine, request, false, engine.texts().metrics()).await?.0)
 }
 
 #[boxed::boxed]
@@ -125,7 +130,7 @@ async fn sum_up_insights(
     request: &GetInsights,
     with_unmeasured: bool,
     t: MetricsTexts,
-) -> Result<Insights, ApiError> {
+) -> Result<(Insights, MissingFigures), ApiError> {
     let limit = request.limit.unwrap_or(LIMIT_DEFAULT);
     if limit > GetInsights::LIMIT_MAX {
         return Err(ApiError::new(Code::BadRequest, "Ask for at most 1,000 posts at a time."));
@@ -185,8 +190,7 @@ async fn sum_up_insights(
     let mut sources: BTreeSet<Source> = slices.iter().map(|slice| slice.source).collect();
     sources.extend(selection.accounts.iter().any(|account| account.sample).then_some(Source::Sample));
     let has_apart = slices.iter().any(|slice| is_apart(&slice.account));
-    let missing =
-        missing_figures(engine, &selection, range, &unmeasured, unmeasured_before.len(), has_apart, t).await?;
+    let missing = missing_figures(engine, &selection, range, &unmeasured, unmeasured_before.len(), has_apart).await?;
     slices.extend(unmeasured.iter().map(Slice::counting));
 
     let mut by_account: BTreeMap<AccountId, Sums> = now.followers.keys().map(|id| (*id, Sums::default())).collect();
@@ -226,7 +230,7 @@ async fn sum_up_insights(
     slices.retain(|slice| !is_apart(&slice.account));
     let counted_apart = unmeasured.iter().chain(&youtube).filter(|post| is_apart(&post.measured.account));
     slices.extend(counted_apart.map(Slice::counting));
-    Ok(Insights {
+    let answer = Insights {
         period,
         previous_period,
         zone: engine.zone(),
@@ -250,8 +254,9 @@ async fn sum_up_insights(
         posts,
         found: found.map(|found| found + also_listed.len() as u64),
         sources,
-        definitions: t.definitions().into_iter().chain(missing).collect(),
-    })
+        definitions: t.definitions().into_iter().chain(missing.definition(t)).collect(),
+    };
+    Ok((answer, missing))
 }
 
 /// YouTube's terms forbid adding its figures to those of other networks. `None` if the selection doesn't mix them.

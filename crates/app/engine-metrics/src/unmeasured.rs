@@ -116,6 +116,35 @@ async fn without_figures(engine: &Engine, jobs: &[Job]) -> Result<Vec<PostResult
     Ok(results)
 }
 
+/// What a period's figures lack.
+#[derive(Debug)]
+pub struct MissingFigures {
+    /// Each account that has posts without figures, with their number.
+    counts: Vec<String>,
+    /// The number of such posts in the previous period.
+    before: usize,
+    /// The accounts whose collection is behind.
+    behind: Vec<String>,
+    without_youtube: bool,
+}
+
+impl MissingFigures {
+    /// `None` if they lack nothing.
+    pub fn text(&self, t: MetricsTexts) -> Option<String> {
+        let sentences = [
+            (!self.counts.is_empty()).then(|| t.missing_posts(&self.counts.join(", "))),
+            (self.before > 0).then(|| t.missing_before(self.before)),
+            (!self.behind.is_empty()).then(|| t.missing_updates(&self.behind.join(", "))),
+            self.without_youtube.then(|| t.missing_youtube().to_owned()),
+        ];
+        sentences.into_iter().flatten().reduce(|all, one| format!("{all} {one}"))
+    }
+
+    pub(crate) fn definition(&self, t: MetricsTexts) -> Option<Definition> {
+        Some(Definition { figure: Insights::MISSING.to_owned(), name: t.missing().to_owned(), text: self.text(t)? })
+    }
+}
+
 /// `posts` are the period's unmeasured posts, and `before` is their number in the previous period.
 #[boxed::boxed]
 pub(crate) async fn missing_figures(
@@ -125,8 +154,7 @@ pub(crate) async fn missing_figures(
     posts: &[PostResult],
     before: usize,
     without_youtube: bool,
-    t: MetricsTexts,
-) -> Result<Option<Definition>, ApiError> {
+) -> Result<MissingFigures, ApiError> {
     // a network or a file may list a post without any figure
     let sql = concat!(
         "SELECT m.account, count(*)",
@@ -147,14 +175,7 @@ pub(crate) async fn missing_figures(
     let accounts = engine.accounts().await?;
     let counts: Vec<String> =
         counts.iter().filter_map(|(id, count)| Some(format!("{} ({count})", name(accounts.get(id)?)))).collect();
-    let sentences = [
-        (!counts.is_empty()).then(|| t.missing_posts(&counts.join(", "))),
-        (before > 0).then(|| t.missing_before(before)),
-        (!behind.is_empty()).then(|| t.missing_updates(&behind.join(", "))),
-        without_youtube.then(|| t.missing_youtube().to_owned()),
-    ];
-    let text = sentences.into_iter().flatten().reduce(|all, one| format!("{all} {one}"));
-    Ok(text.map(|text| Definition { figure: Insights::MISSING.to_owned(), name: t.missing().to_owned(), text }))
+    Ok(MissingFigures { counts, before, behind, without_youtube })
 }
 
 fn name(account: &Account) -> String {

@@ -170,15 +170,11 @@ async fn gather<'a>(
     let interval = (format == ReportFormat::Xlsx).then_some(Interval::Day);
     let limit = Some(if layout == ReportLayout::TwoPages { GetInsights::LIMIT_MAX } else { BEST_POSTS });
     let request = GetInsights { from, to, filter: filter.clone(), interval, limit, ..GetInsights::default() };
-    let insights = ranked_insights(engine, &request, texts(language).metrics()).await?;
+    let (insights, missing) = ranked_insights(engine, &request, texts(language).metrics()).await?;
     let activity = imported_activity(engine, &filter, insights.period).await?;
 
     let title = if settings.title.is_empty() { t.title() } else { settings.title.as_str() }.to_owned();
-    let mut missing = insights.missing().cloned();
-    if missing.is_some() && language != engine.texts().language {
-        missing = ranked_insights(engine, &request, engine.texts().metrics()).await?.missing().cloned();
-    }
-    let warnings = Vec::from_iter(missing.map(|missing| missing.text));
+    let warnings = Vec::from_iter(missing.text(engine.texts().metrics()));
     Ok(Renderer {
         engine,
         t,
