@@ -5,13 +5,7 @@ use super::Files;
 const TIME_FILE: &str = "time.ftl";
 
 /// These replace the patterns of the same name in [`TIME_FILE`].
-const MONTH_FIRST: [&str; 5] = [
-    "day-long = { $weekday }, { $month } { $day }",
-    "day-short = { $weekday }, { $month } { $day }",
-    "day-month = { $month } { $day }",
-    "days-of = { $month } { $first }–{ $last }",
-    "with-year = { $day }, { $year }",
-];
+const MONTH_FIRST: &str = include_str!("../../../locales/month-first.ftl");
 
 /// Stems without their first letter, which may be a capital.
 const US_SPELLINGS: [(&str, &str); 13] = [
@@ -43,9 +37,13 @@ pub(super) fn variants(british: &Files) -> [(&'static str, Files); 2] {
     [("en-CA", canadian), ("en-US", american)]
 }
 
+fn patterns() -> impl Iterator<Item = &'static str> {
+    MONTH_FIRST.lines().filter(|line| line.contains(" = "))
+}
+
 fn month_first(source: &str) -> String {
     let name = |line: &str| line.split_once('=').map(|(name, _)| name.trim().to_owned());
-    let lines = source.lines().map(|line| MONTH_FIRST.into_iter().find(|new| name(new) == name(line)).unwrap_or(line));
+    let lines = source.lines().map(|line| patterns().find(|new| name(new) == name(line)).unwrap_or(line));
     lines.flat_map(|line| [line, "\n"]).collect()
 }
 
@@ -94,7 +92,8 @@ mod tests {
     fn every_date_pattern_has_its_place_in_the_file() {
         let source = include_str!("../../../locales/en/time.ftl");
         let american = adapted(TIME_FILE, source, "en-US");
-        assert!(MONTH_FIRST.iter().all(|pattern| american.lines().any(|line| line == *pattern)));
+        assert!(patterns().all(|pattern| american.lines().any(|line| line == pattern)));
+        assert_ne!(american, source);
         assert_eq!(adapted(TIME_FILE, source, "en-CA"), american);
     }
 

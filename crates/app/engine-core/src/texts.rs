@@ -1,5 +1,6 @@
 //! The engine's texts, from `locales/*/engine-*.ftl`. `Engine::texts` has them in the user's language.
 
+mod dates;
 mod deliveries;
 mod edits;
 pub mod naming;
@@ -8,6 +9,8 @@ mod remote_scheduling;
 mod replies;
 mod reports;
 mod reposts;
+
+pub use self::dates::Dates;
 
 locale::texts! {
     "engine-":

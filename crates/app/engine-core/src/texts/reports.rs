@@ -2,7 +2,7 @@
 
 use jiff::civil::Date;
 
-use super::ReportsTexts;
+use super::{Dates, ReportsTexts};
 
 impl ReportsTexts {
     /// Each demographic dimension's key and title.
@@ -47,16 +47,15 @@ impl ReportsTexts {
 
     /// Without the year.
     pub fn day(&self, day: Date) -> String {
-        self.day_and_month(day.month(), day.day())
+        Dates::new(*self).day(day)
     }
 
     pub fn full_day(&self, day: Date) -> String {
-        self.with_year(&self.day(day), day.year())
+        Dates::new(*self).full_day(day)
     }
 
     pub fn period(&self, from: Date, to: Date) -> String {
-        let from = if from.year() == to.year() { self.day(from) } else { self.full_day(from) };
-        format!("{from} – {}", self.full_day(to))
+        Dates::new(*self).period(from, to)
     }
 }
 

@@ -5,7 +5,7 @@ use contract::analytics::Period;
 use domain::document::report_preset::Paper;
 use domain::id::PersonaId;
 use engine_core::engine::Engine;
-use engine_core::texts::ReportsTexts;
+use engine_core::texts::{Dates, ReportsTexts};
 use jiff::civil::Date;
 
 /// As in Unicode's CLDR.
@@ -17,7 +17,7 @@ const SHORT_DAYS_MAX: i32 = 92;
 #[derive(Clone, Copy)]
 pub(super) struct Region {
     pub paper: Paper,
-    is_month_first: bool,
+    pub dates: Dates,
     t: &'static ReportsTexts,
 }
 
@@ -25,31 +25,17 @@ impl Region {
     pub async fn of(engine: &Engine, persona: Option<PersonaId>, t: &'static ReportsTexts) -> Result<Self, ApiError> {
         let code = engine_week::dates::country_of(engine, persona).await?;
         let country = code.split('-').next().unwrap_or_default();
+        let dates = Dates::new(*t);
         Ok(Self {
             paper: if LETTER.contains(&country) { Paper::Letter } else { Paper::A4 },
-            is_month_first: MONTH_FIRST.contains(&country) && t.root().language.code().starts_with("en"),
+            dates: if MONTH_FIRST.contains(&country) { dates.month_first() } else { dates },
             t,
         })
     }
 
-    /// "16 Jan" or "Jan 16".
-    pub fn day(self, day: Date) -> String {
-        if self.is_month_first { day.strftime("%b %-d").to_string() } else { self.t.day(day) }
-    }
-
-    /// "Sat 16 Jan" or "Sat, Jan 16".
-    pub fn with_weekday(self, day: Date) -> String {
-        let comma = if self.is_month_first { "," } else { "" };
-        format!("{}{comma} {}", self.weekday(day), self.day(day))
-    }
-
     /// "Sat 16".
     pub fn day_of_month(self, day: Date) -> String {
-        format!("{} {}", self.weekday(day), day.day())
-    }
-
-    fn weekday(self, day: Date) -> String {
-        self.t.short_weekday(day.weekday().to_monday_one_offset())
+        format!("{} {}", self.dates.weekday(day), day.day())
     }
 
     /// The name of the period's month, if it is exactly one.
@@ -62,25 +48,20 @@ impl Region {
     pub fn days(self, period: Period) -> String {
         let Period { from, to } = period;
         if from == to {
-            self.day(from)
+            self.dates.day(from)
         } else if (to - from).get_days() > SHORT_DAYS_MAX {
             self.period(period)
-        } else if from.month() != to.month() {
-            format!("{} – {}", self.day(from), self.day(to))
-        } else if self.is_month_first {
-            format!("{}–{}", self.day(from), to.day())
+        } else if from.month() == to.month() {
+            self.dates.within_month(from, to)
         } else {
-            self.t.days_until(from.day(), &self.day(to))
+            format!("{} – {}", self.dates.day(from), self.dates.day(to))
         }
     }
 
     pub fn period(self, period: Period) -> String {
-        let Period { from, to } = period;
         match self.month(period) {
-            Some(month) => self.t.with_year(&month, from.year()),
-            None if !self.is_month_first => self.t.period(from, to),
-            None if from.year() == to.year() => format!("{} – {}, {}", self.day(from), self.day(to), to.year()),
-            None => format!("{}, {} – {}, {}", self.day(from), from.year(), self.day(to), to.year()),
+            Some(month) => self.t.with_year(&month, period.from.year()),
+            None => self.dates.period(period.from, period.to),
         }
     }
 }

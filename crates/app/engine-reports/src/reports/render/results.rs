@@ -181,7 +181,7 @@ impl<'a> Results<'a> {
         let short = good.filter(|review| (1..=QUOTE_CHARACTERS_MAX).contains(&review.text.trim().chars().count()));
         let quoted = short.max_by_key(|review| (review.stars, review.at));
         let author = quoted.map(|review| {
-            let day = self.region.day(self.renderer.zone.to_datetime(review.at).date());
+            let day = self.region.dates.day(self.renderer.zone.to_datetime(review.at).date());
             if review.first_name.is_empty() { day } else { format!("{}, {day}", review.first_name) }
         });
         Some(Rating {
@@ -212,7 +212,7 @@ impl<'a> Results<'a> {
             leads,
             from(&[Source::Google]).map(|names| t.from_google(&names)),
             from(&[Source::Posts]).map(|_| t.from_posts().to_owned()),
-            self.words().late_note_with(self.customers, |day| self.region.day(day)),
+            self.words().late_note_with(self.customers, |day| self.region.dates.day(day)),
             is_credited.then(|| t.credited().to_owned()),
             (has_reach && self.renderer.insights.missing().is_some()).then(|| t.reach_incomplete().to_owned()),
         ];

@@ -137,7 +137,7 @@ impl Renderer<'_> {
 
     /// The latest posts fill the row if too few have results.
     async fn best(&self, results: &Results<'_>, published: &Published<'_>) -> Result<Gallery, ApiError> {
-        let day = |post: &PostResult| results.region.with_weekday(self.day_of(post.measured.published_at));
+        let day = |post: &PostResult| results.region.dates.with_weekday(self.day_of(post.measured.published_at));
         let mut tiles = Vec::new();
         let mut others = published.posts.clone();
         for best in results.best() {
@@ -170,7 +170,7 @@ impl Renderer<'_> {
         let shown = published.posts.iter().skip(published.posts.len().saturating_sub(Overview::PUBLISHED_MAX));
         let tiles = Vec::from_iter(shown.map(|post| {
             let day = self.day_of(post.measured.published_at);
-            let day = if is_one_month { region.day_of_month(day) } else { region.day(day) };
+            let day = if is_one_month { region.day_of_month(day) } else { region.dates.day(day) };
             let caption = if published.is_story(post) { format!("{day} · {}", t.story()) } else { day };
             published.tile(post, caption, String::new())
         }));
@@ -201,7 +201,7 @@ impl Renderer<'_> {
         let to = if from.day() == 1 { from.last_of_month() } else { from.saturating_add((COMING_DAYS - 1).days()) };
         let posts = self.certain_posts(Period { from, to }).await?;
         let described = |(at, post): &(Timestamp, Post)| {
-            (region.with_weekday(self.day_of(*at)), without_links(&post.draft.base.words()))
+            (region.dates.with_weekday(self.day_of(*at)), without_links(&post.draft.base.words()))
         };
         let tiles = Vec::from_iter(posts.iter().take(NEXT_SHOWN).map(|timed| {
             let (caption, text) = described(timed);
