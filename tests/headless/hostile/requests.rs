@@ -464,6 +464,7 @@ impl Scene {
             ("list_shared", json!({})),
             ("keep_items_private", json!({})),
             ("file_media", json!({ "media": [file], "folder": "F", "tag": "t" })),
+            ("file_media", json!({ "media": [file], "tags": ["t", "u"] })),
             ("delete_media", json!({ "media": [file] })),
             ("list_queues", json!({})),
             ("save_queue", json!({ "queue": NOBODY, "text": queue })),

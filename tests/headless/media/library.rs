@@ -112,6 +112,23 @@ fn files_are_described_filed_and_found() {
 }
 
 #[test]
+fn several_tags_are_added_and_undone_together_or_not_at_all() {
+    let ada = Scene::new();
+    let files = ada.add(&[("rye.png", 1), ("wheat.png", 2)], "");
+    ada.describe(&files[0], "", "", &["bread"]);
+    let tags = || ada.list(json!({}))["tags"].take();
+    let before = tags();
+    assert!(ada.laptop.call("file_media", json!({ "media": files, "tags": ["autumn", "x".repeat(500)] })).is_err());
+    assert_eq!(tags(), before);
+
+    let saved = ada.call("file_media", json!({ "media": files, "tags": ["autumn", "Bread"] }));
+    let of = |file: &Value| ada.call("get_media", json!({ "media": file }))["media"]["tags"].take();
+    assert_eq!(json!([of(&files[0]), of(&files[1])]), json!([["bread", "autumn"], ["autumn", "Bread"]]));
+    ada.call("undo", json!({ "undo": saved["undo"] }));
+    assert_eq!(tags(), before);
+}
+
+#[test]
 fn a_file_knows_its_posts_and_they_keep_it() {
     let ada = Scene::new();
     let files = ada.add(&[("rye.png", 1), ("wheat.png", 2)], "");

@@ -200,6 +200,9 @@ pub struct FileMedia {
     pub folder: Option<String>,
     #[serde(default)]
     pub tag: Option<String>,
+    /// Further tags. The files get all of them or none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub tags: Vec<String>,
 }
 
 /// Takes files out of the library. Posts that use them keep them.

@@ -3,13 +3,11 @@
 use contract::library::{FileMedia, Shelf};
 use domain::Key;
 use domain::id::MediaId;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::inspector::FolderInput;
-use crate::backend::call;
 use crate::components::{Button, Field, Icon, Look, OwnerMenu, TextInput};
-use crate::frame::context::{Toaster, use_frame};
+use crate::frame::context::use_frame;
 use crate::screens::reels::ReelButton;
 use crate::state::board::tags;
 
@@ -18,19 +16,6 @@ pub struct SeveralProps {
     pub media: Vec<MediaId>,
     pub folders: Vec<Shelf>,
     pub ondelete: Callback<Vec<MediaId>>,
-}
-
-/// One undo takes all of them back.
-async fn add_tags(media: Vec<MediaId>, tags: Vec<String>, toaster: Toaster) {
-    let mut undo = Vec::new();
-    for tag in &tags {
-        match call(FileMedia { media: media.clone(), folder: None, tag: Some(tag.clone()) }).await {
-            Ok(saved) => undo.extend(saved.undo),
-            Err(error) => return toaster.fail(&error),
-        }
-    }
-    undo.reverse();
-    toaster.done_in_steps(toaster.texts.library.tagged(media.len(), &tags.join(", ")), &undo);
 }
 
 #[component]
@@ -44,7 +29,10 @@ pub fn Several(props: &SeveralProps) -> Html {
         let (toaster, media, folder) = (toaster.clone(), props.media.clone(), folder.clone());
         Callback::from(move |_: MouseEvent| {
             let said = t.filed(count, &folder);
-            toaster.run(FileMedia { media: media.clone(), folder: Some((*folder).clone()), tag: None }, said);
+            toaster.run(
+                FileMedia { media: media.clone(), folder: Some((*folder).clone()), tag: None, tags: Vec::new() },
+                said,
+            );
         })
     };
     let add_tag = {
@@ -52,7 +40,8 @@ pub fn Several(props: &SeveralProps) -> Html {
         Callback::from(move |()| {
             let wanted = tags(&tag);
             if !wanted.is_empty() {
-                spawn_local(add_tags(media.clone(), wanted, toaster.clone()));
+                let said = t.tagged(count, &wanted.join(", "));
+                toaster.run(FileMedia { media: media.clone(), folder: None, tag: None, tags: wanted }, said);
                 tag.set(String::new());
             }
         })

@@ -16,7 +16,7 @@ use contract::posts::{FilmFace, GetImage, ImageData, ImageSize, ImageTaken, Impo
 use contract::program::Saved;
 use contract::{ApiError, BadFile, Code};
 use domain::id::MediaId;
-use domain::media::{FileNotes, Fit, MadeFrom, Media, MediaEdit, Size};
+use domain::media::{FileNotes, Fit, MadeFrom, Media, MediaEdit, Size, tidy_tags};
 use domain::owners::Owners;
 use domain::{Key, Mutation, Record, Reject};
 use engine_core::blocking::blocking;
@@ -244,10 +244,31 @@ async fn edit_media(call: &Call, command: EditMedia) -> Result<Saved, ApiError> 
 
 #[handler]
 async fn file_media(call: &Call, command: FileMedia) -> Result<Saved, ApiError> {
-    let FileMedia { media, folder, tag } = command;
+    let FileMedia { media, folder, tag, tags } = command;
     let notes = own_notes(call, &media).await?;
-    let media = media.into_iter().map(|id| notes.get(&id).map_or(id, FileNotes::alias)).collect();
-    call.saved(Mutation::FileMedia { media, folder, tag }).await
+    if tags.is_empty() {
+        let media = media.into_iter().map(|id| notes.get(&id).map_or(id, FileNotes::alias)).collect();
+        return call.saved(Mutation::FileMedia { media, folder, tag }).await;
+    }
+    // that mutation carries one tag, so several are an edit of each file. One too many is enough for the rules to refuse it.
+    let mut added = tidy_tags(tag.iter().chain(&tags).map(String::as_str));
+    added.truncate(Media::TAGS_MAX + 1);
+    let mut edits = Vec::new();
+    let mut base = BTreeMap::new();
+    for id in media.into_iter().take(Media::TOGETHER_MAX + 1) {
+        let (id, old) = match notes.get(&id) {
+            Some(own) => (own.alias(), own.text.clone()),
+            None => (id, shelved(call, id).await?.ok_or(Reject::NotFound)?.text()),
+        };
+        let mut text = old.clone();
+        text.tags = tidy_tags(old.tags.iter().chain(&added).map(String::as_str));
+        if let Some(folder) = &folder {
+            text.folder.clone_from(folder);
+        }
+        edits.push(MediaEdit { media: id, text });
+        base.insert(id, old);
+    }
+    call.saved(Mutation::EditMedia { edits, base }).await
 }
 
 /// Adds the other sizes of the cards among `files`, which the library would otherwise list in their place.
