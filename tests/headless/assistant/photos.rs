@@ -15,7 +15,8 @@ use testkit::{TeamServer, until};
 use super::Scene;
 use super::pasting::chat_reply;
 use super::week_plan::{drafts, list, next_week, set_up, stored};
-use crate::ada::{Program, ask};
+use crate::ada::{self, Program, ask};
+use crate::computer::Computer;
 use crate::personas::add_persona;
 use crate::teams::bakery;
 
@@ -337,4 +338,30 @@ fn a_pale_sharp_photo_is_kept_and_a_blurred_one_has_a_way_back_after_its_group_i
     assert_eq!(described()[0]["aside"], json!([[ids[1], "blurred"]]));
     scene.ask("move_photo", json!({ "group": group["group"], "photo": ids[1], "to": "kept" }));
     assert_eq!(described(), json!([]));
+}
+
+#[test]
+fn a_published_photo_is_not_offered_until_it_has_rested() {
+    let laptop = Computer::at("2026-05-04T08:00:00Z");
+    let x = ada::add_manual(&laptop, "x", "bakery");
+    let persona = add_persona(&laptop, "Bakery", &json!([x]));
+    let files = [("a.jpg", photo(1, "07:00")), ("b.jpg", photo(2, "07:01")), ("c.jpg", photo(3, "15:00"))];
+    let (ids, _) = upload(&laptop, &files);
+    let offered = || {
+        let all = ask(&laptop, "list_photo_groups", json!({ "persona": persona }));
+        Value::from_iter(list(&all).iter().map(|group| list(&group["photos"]).len()))
+    };
+    assert_eq!(offered(), json!([1, 2]));
+
+    let mut content = ada::content(&["Rye is back"]);
+    content["parts"][0]["images"] = json!([{ "media": ids[0], "alt": "Rye" }, { "media": ids[2], "alt": "Oats" }]);
+    let post = ada::write(&laptop, &content, &[x.as_str().unwrap()]);
+    ada::schedule(&laptop, &post, 120).unwrap();
+    laptop.clock.sleep_through(Duration::from_secs(130));
+    let decision = json!({ "decision": "it_is_there", "url": "" });
+    ask(&laptop, "decide_job", json!({ "job": ada::jobs(&laptop, &post)[0]["id"], "decision": decision }));
+    assert_eq!(json!([offered(), groups(&laptop)[0]["photos"]]), json!([[1], [ids[1]]]));
+
+    laptop.clock.sleep_through(Duration::from_hours(15 * 24));
+    assert_eq!(offered(), json!([1, 2]));
 }

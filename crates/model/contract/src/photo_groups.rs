@@ -86,7 +86,7 @@ impl PhotoProblem {
 pub struct ListPhotoGroups {
     #[serde(default)]
     pub persona: Option<PersonaId>,
-    /// Instead, the groups that have their line and a photo that is set aside. `move_photo` brings that back.
+    /// Instead, the groups that have their line or are in posts, and have a photo that is set aside. `move_photo` brings that back.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub described: bool,
 }

@@ -35,7 +35,7 @@ use engine_media::library::notes::described;
 pub use self::add::{add_one, add_ungrouped, receiver};
 pub use self::watch::watch;
 use crate::photo_groups::{self, files_of};
-use crate::planner::{OwnWords, draft_own_words};
+use crate::planner::{OwnWords, draft_own_words, used_photos};
 
 /// A group that a command changes.
 struct Open {
@@ -54,7 +54,10 @@ impl Open {
         let group = call.engine.document::<PhotoGroup>(id).await?.ok_or(Reject::NotFound)?.text;
         let call = call.for_persona(group.persona).await?;
         let files = described(&call.engine, group.persona, files_of(&call.engine, &group).await?).await?;
-        let view = photo_groups::view(id, &group, &files).ok_or(Reject::NotFound)?;
+        let mut view = photo_groups::view(id, &group, &files).ok_or(Reject::NotFound)?;
+        if group.line.is_empty() {
+            view = unused_part(&view, &used_photos(&call).await?).unwrap_or(view);
+        }
         Ok(Self { call, group, view, files, undo: Vec::new() })
     }
 
@@ -97,6 +100,15 @@ impl Open {
     }
 }
 
+/// The group without the `used` photos. `None` if that leaves nothing to post, or only photos that were set aside for them.
+fn unused_part(view: &PhotoGroupView, used: &BTreeSet<MediaId>) -> Option<PhotoGroupView> {
+    let mut part = view.clone();
+    part.photos.retain(|photo| !used.contains(photo));
+    part.aside.retain(|(photo, _)| !used.contains(photo));
+    let is_used_up = part.photos.is_empty() && (!view.photos.is_empty() || part.aside.is_empty());
+    (!is_used_up).then_some(part)
+}
+
 #[handler]
 async fn list_photo_groups(call: &Call, command: ListPhotoGroups) -> Result<Vec<PhotoGroupView>, ApiError> {
     let call = &call.for_persona(command.persona.or(call.persona())).await?;
@@ -107,11 +119,15 @@ async fn list_photo_groups(call: &Call, command: ListPhotoGroups) -> Result<Vec<
     all.retain(|Typed { text: group, .. }| {
         let seen_before = seen.len();
         seen.extend(group.shots.iter().map(|shot| (group.persona, shot.file)));
-        let is_listed = if command.described { !group.line.is_empty() } else { group.line.is_empty() };
-        is_listed && seen.len() > seen_before
+        (command.described || group.line.is_empty()) && seen.len() > seen_before
     });
-    let mut views = photo_groups::views(&call.engine, &all).await?;
-    views.retain(|view| !command.described || !view.aside.is_empty());
+    let without_line = BTreeSet::from_iter(all.iter().filter(|group| group.text.line.is_empty()).map(|group| group.id));
+    let used = if without_line.is_empty() { BTreeSet::new() } else { used_photos(call).await? };
+    let listed = |view: PhotoGroupView| {
+        let waiting = without_line.contains(&view.group).then(|| unused_part(&view, &used)).flatten();
+        if command.described { (waiting.is_none() && !view.aside.is_empty()).then_some(view) } else { waiting }
+    };
+    let mut views = Vec::from_iter(photo_groups::views(&call.engine, &all).await?.into_iter().filter_map(listed));
     views.sort_by_key(|view| Reverse(view.taken));
     Ok(views)
 }

@@ -22,8 +22,8 @@ use jiff::civil::Date;
 use jiff::{Timestamp, ToSpan as _};
 
 use super::slots::Place;
-use super::stored::Entry;
-use super::{WEEK_S, reel};
+use super::stored::{self, Entry};
+use super::{AHEAD_S, WEEK_S, posts_around, reel};
 
 /// The cards' pictures and the Reels' covers. A year has hundreds of these documents, so none is loaded.
 const DRAWN: &str = "SELECT picture.value ->> '$.media' FROM document, json_each(document.data, '$.body.pictures') AS picture \
@@ -98,6 +98,17 @@ async fn with_originals(engine: &Engine, shown: InUse) -> Result<InUse, ApiError
         }
     }
     Ok(in_use)
+}
+
+/// The photos that the call's persona has in recent or coming posts, which a plan wouldn't offer.
+#[boxed::boxed]
+pub(crate) async fn used_photos(call: &Call) -> Result<BTreeSet<MediaId>, ApiError> {
+    let engine = &*call.engine;
+    let now = engine.now();
+    let posts = posts_around(call, now).await?;
+    let history = stored::since(engine, call.persona(), plus(now, -REST_S)).await?;
+    let shown = in_use(&posts, &history, now..=plus(now, AHEAD_S), &[]);
+    Ok(with_originals(engine, shown).await?.into_keys().collect())
 }
 
 #[derive(Debug)]
