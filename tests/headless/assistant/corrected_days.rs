@@ -134,3 +134,17 @@ fn a_date_stays_beside_a_relative_day_that_its_successor_would_make_false() {
     assert!(start["text"] == words && !is_ready(&start), "{start}");
     assert!(ask(&laptop, "list_plan_warnings", json!({})).to_string().contains("The day has changed"));
 }
+
+#[test]
+fn days_in_another_month_are_written_in_the_offers_language() {
+    const CAKE: &str =
+        "Bei uns gibt es ein Stück Pflaumenkuchen mit einer großen Tasse Kaffee für 5 €, aber nur bis 24. Januar";
+    let laptop = Computer::at("2027-01-04T08:00:00Z");
+    set_up(&laptop, &["google_business"]);
+    let note = Asked::new(&laptop, CAKE).label;
+    let items = json!([{ "note": note, "words": CAKE, "kind": "offer", "until": "2027-01-24" }]);
+    let item = paste(&laptop, &json!({ "items": items, "posts": [] }))["items"][0].take();
+    let corrected = ask(&laptop, "correct_item", json!({ "item": item, "days": { "until": "2027-03-03" } }));
+    let text = corrected["item"]["text"].as_str().unwrap();
+    assert!(text.contains("bis 3. März 2027") && !text.contains("until"), "{text}");
+}

@@ -24,6 +24,7 @@ use jiff::civil::Date;
 
 use super::draft_own_words;
 use super::findings::Findings;
+use super::news::Reader;
 use super::news_hold::Hold;
 use super::news_items::{Stored, fact_of};
 use super::news_reminder::{first_draft, is_reminder, reminder, reminder_day};
@@ -150,7 +151,10 @@ impl<'a> Correction<'a> {
     ) -> Result<Self, ApiError> {
         let current = Stored::current(&call.engine, persona).await?;
         let others = current.iter().filter(|other| Subject::Item(other.fact.id) != subject).map(|other| &other.news);
-        Ok(Self { call, persona, subject, old, new, rewording: Rewording::new(old, new).beside(others) })
+        let rewording = Rewording::new(old, new).beside(others);
+        // posts are in the persona's language, whichever the item is in
+        let language = Reader::new(call, persona, "").await?.language;
+        Ok(Self { call, persona, subject, old, new, rewording: rewording.in_language(&language) })
     }
 
     /// Has the `posts` follow, unless they are published. Its parts take the days of the `promotion` that it now is.

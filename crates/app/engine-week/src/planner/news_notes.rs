@@ -6,6 +6,7 @@ use contract::news::{
     AddNote, CorrectItem, DeleteNews, DeleteNote, ItemCorrected, ItemKind, ItemView, ListItemQuestions, ListNotes,
     NewsDeleted, NewsSaved, NoteAdded, NotesAndItems, OpenNote, PostAsTyped,
 };
+use contract::program::Language;
 use contract::week_plan::KeepPlannedDraft;
 use domain::Reject;
 use domain::days::Days;
@@ -19,6 +20,7 @@ use engine_assistant::ai::told::instructions;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::{bad_field, storage};
+use engine_core::texts::texts;
 use jiff::ToSpan as _;
 use jiff::civil::Date;
 
@@ -117,16 +119,16 @@ fn new_words(command: &CorrectItem, old: &str) -> Result<Option<String>, Reject>
     command.text.as_deref().filter(|text| text.trim() != old).map(checked_text).transpose()
 }
 
-/// For the place of other days in an item's words.
-fn spelled(engine: &Engine, days: Days) -> String {
-    let t = engine.texts().questions;
-    let full = |day: Date| engine.texts().reports.full_day(day);
-    match (days.from.map(full), days.until.map(full)) {
-        (Some(from), Some(until)) if from == until => from,
-        (Some(from), Some(until)) => format!("{from} – {until}"),
-        (Some(from), None) => t.news_words_from(&from),
-        (None, Some(until)) => t.news_words_until(&until),
-        (None, None) => String::new(),
+/// For the place of other days in an item's words. In a `language` that Sendoff has no texts for, they are digits.
+fn spelled(language: &str, days: Days) -> String {
+    let known = Language::from_tag(language).map(texts);
+    let full = |day: Date| known.map_or_else(|| day.to_string(), |t| t.reports.full_day(day));
+    match (days.from.map(full), days.until.map(full), known) {
+        (Some(from), Some(until), _) if from == until => from,
+        (Some(from), None, Some(t)) => t.questions.news_words_from(&from),
+        (None, Some(until), Some(t)) => t.questions.news_words_until(&until),
+        (None, None, _) => String::new(),
+        (from, until, _) => format!("{} – {}", from.unwrap_or_default(), until.unwrap_or_default()).trim().to_owned(),
     }
 }
 
@@ -175,7 +177,7 @@ async fn corrected(
         item.days.until = usual_end(&news.text, &Item { written: reader.today, ..item.clone() });
     }
     if news.item.kind != Kind::Review && (command.days.is_some() || command.closed.is_some()) {
-        news.text = with_own_days(old, &news, &|days| spelled(&call.engine, days));
+        news.text = with_own_days(old, &news, &reader.language, &|days| spelled(&reader.language, days));
     }
     Ok(news)
 }

@@ -56,12 +56,14 @@ pub(super) fn named_days(text: &str, mentions: &[Mention], is_closure: bool) -> 
 }
 
 /// The `words` for the `old` days with the `new` ones in their place, as far as their spelling is known.
-fn in_same_spelling(words: &str, old: Days, new: Days) -> String {
+fn in_same_spelling(words: &str, old: Days, new: Days, is_english: bool) -> String {
     let mut changed = words.to_owned();
     for found in read(words, None).iter().rev() {
         let mut ends = [old.from.zip(new.from), old.until.zip(new.until)].into_iter().flatten();
         let end = ends.find(|(old, _)| names(&found.value, *old) || is_number_of(words, found, *old));
-        if let Some(next) = end.and_then(|(old, new)| respelled(spelling(words, found), &found.value, old, new)) {
+        if let Some(next) =
+            end.and_then(|(old, new)| respelled(spelling(words, found), &found.value, old, new, is_english))
+        {
             changed.replace_range(found.span.clone(), &next);
         }
     }
@@ -70,7 +72,7 @@ fn in_same_spelling(words: &str, old: Days, new: Days) -> String {
 
 /// The words of the `new` news, naming its days wherever they still name those of the `old`. They keep the owner's spelling if
 /// that certainly means the new days, and are `spelled` otherwise.
-pub fn with_own_days(old: &News, new: &News, spelled: &dyn Fn(Days) -> String) -> String {
+pub fn with_own_days(old: &News, new: &News, language: &str, spelled: &dyn Fn(Days) -> String) -> String {
     let written = new.item.written;
     let closed = &new.item.closed;
     let reading = days::read(&new.text, None, written);
@@ -81,7 +83,7 @@ pub fn with_own_days(old: &News, new: &News, spelled: &dyn Fn(Days) -> String) -
         // unclear words may have meant the new days all along
         let Some((named, next)) = moved.filter(|(_, next)| !readings.contains(next)) else { continue };
         let mut same = text.clone();
-        same.replace_range(place.clone(), &in_same_spelling(words, named, next));
+        same.replace_range(place.clone(), &in_same_spelling(words, named, next, language == "en"));
         let is_right = |mention: &Mention| {
             mention.span.contains(&place.start) && matches!(mention.meaning, Meaning::Days(own) if days_of(own) == next)
         };

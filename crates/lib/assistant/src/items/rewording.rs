@@ -27,6 +27,7 @@ pub struct Rewording {
     misnamed: Vec<String>,
     /// The days that other items have too. A post that names one may mean either.
     shared: BTreeSet<Date>,
+    is_english: bool,
 }
 
 enum Change {
@@ -213,8 +214,9 @@ fn disagree(words: &str, day: Date) -> bool {
     reading.mentions().iter().any(|one| one.is_relative && matches!(one.meaning, Meaning::Unclear(_)))
 }
 
-/// The words for the day `old`, for the day `new`. Another weekday or month is only known in English.
-pub(super) fn respelled(words: &str, value: &Value, old: Date, new: Date) -> Option<String> {
+/// The words for the day `old`, for the day `new`. Another weekday or month is only known in English,
+/// whose "April" or "oct" other languages have too.
+pub(super) fn respelled(words: &str, value: &Value, old: Date, new: Date, is_english: bool) -> Option<String> {
     let renamed = |words: &str, formats: [&str; 2]| {
         let capitalised = formats.into_iter().map(|format| [old, new].map(|day| day.strftime(format).to_string()));
         let mut names = capitalised.flat_map(|names| [names.clone(), names.map(|name| name.to_lowercase())]);
@@ -224,7 +226,11 @@ pub(super) fn respelled(words: &str, value: &Value, old: Date, new: Date) -> Opt
     if value.kind() == Kind::Weekday {
         return renamed(words, ["%A", "%a"]);
     }
-    let words = if old.month() == new.month() { words.to_owned() } else { renamed(words, ["%B", "%b"])? };
+    let words = if old.month() == new.month() {
+        words.to_owned()
+    } else {
+        renamed(words, ["%B", "%b"]).filter(|_| is_english)?
+    };
     let mut own = numbers(&words).filter(|digits| digits.parse() == Ok(old.day()));
     let digits = own.next().filter(|_| own.next().is_none() && old.year() == new.year())?;
     let (before, after) = words.split_once(digits).filter(|_| words.matches(digits).count() == 1)?;
@@ -272,7 +278,14 @@ impl Rewording {
             moved,
             days,
             shared: BTreeSet::new(),
+            is_english: true,
         }
+    }
+
+    /// For texts in this language, such as `de`, instead of English.
+    #[must_use]
+    pub fn in_language(self, language: &str) -> Self {
+        Self { is_english: language == "en", ..self }
     }
 
     /// It replaces no day that one of the `others` has too.
@@ -286,7 +299,9 @@ impl Rewording {
         let moved =
             self.moved.iter().find(|(old, new)| names(value, *old) && !new.is_some_and(|new| names(value, new)));
         let is_a_new_day = self.days.iter().any(|day| names(value, *day));
-        let of_days = moved.filter(|_| !is_a_new_day).and_then(|(old, new)| respelled(words, value, *old, (*new)?));
+        let of_days = moved
+            .filter(|_| !is_a_new_day)
+            .and_then(|(old, new)| respelled(words, value, *old, (*new)?, self.is_english));
         let lost = self.values.iter().find(|(old, _)| is_same(old, value));
         let of_words = lost.and_then(|(_, new)| new.clone()).filter(|_| stands_alone(words, value));
         // the likelier days of a question may be the answer

@@ -182,8 +182,18 @@ fn an_items_words_name_its_corrected_days() {
         ("pie £5 until Friday", march(8), march(23), "pie £5 until 2030-03-23"),
         ("pie £5, tasting on March 12", march(20), march(23), "pie £5, tasting on March 12"),
     ] {
-        assert_eq!(items::with_own_days(&news(words, until(old)), &news(words, until(new)), &spelled), expected);
+        assert_eq!(items::with_own_days(&news(words, until(old)), &news(words, until(new)), "en", &spelled), expected);
     }
+}
+
+#[test]
+fn a_month_that_is_spelled_as_in_english_gets_no_english_successor() {
+    let until = |day| news("Kuchen bis 30. April", Days { from: None, until: Some(day) });
+    let old = until(date(2030, 4, 30));
+    let new = until(date(2030, 5, 3));
+    assert_eq!(items::with_own_days(&old, &new, "de", &|_| "bis 3. Mai".to_owned()), "Kuchen bis 3. Mai");
+    let post = "Nur noch bis 30. April!";
+    assert_eq!(Rewording::new(&old, &new).in_language("de").applied_to(post, march(7)), post);
 }
 
 fn january(day: i8) -> Date {
@@ -199,7 +209,7 @@ fn offer(text: &str, last: i8) -> News {
 #[test]
 fn an_italian_offer_and_its_posts_get_the_new_last_day_in_their_own_words() {
     let old = offer("Salsicce a 9 € al kg dal 14 al 20 gennaio.", 20);
-    let new = offer(&items::with_own_days(&old, &offer(&old.text, 22), &|_| String::new()), 22);
+    let new = offer(&items::with_own_days(&old, &offer(&old.text, 22), "it", &|_| String::new()), 22);
     assert_eq!(new.text, "Salsicce a 9 € al kg dal 14 al 22 gennaio.");
     assert!(items::says_the_same(&old, &new));
     let rewording = Rewording::new(&old, &new);
