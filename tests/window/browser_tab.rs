@@ -6,7 +6,7 @@ use testkit::window::Window;
 use testkit::{Device, until, until_is};
 use url::Url;
 
-use crate::desk::{PATIENCE, inspect};
+use crate::desk::{PATIENCE, choose, inspect};
 
 fn serve(laptop: &Device, port: u16) -> (Process, Url) {
     let process = Process::start(laptop.command(&["serve", "--browser", "--port", &port.to_string()]));
@@ -84,4 +84,27 @@ fn the_cursor_stays_in_the_text_when_a_refresh_fails_and_the_next_one_works() {
     let field = "const { value, selectionStart } = document.activeElement; return [value, selectionStart]";
     assert_eq!(window.script(field, &[]), json!(["Rye is back", 11]));
     text.write(" today");
+}
+
+#[test]
+fn insights_asks_for_the_overview_only_when_it_is_shown() {
+    let Some(window) = Window::chromium() else { return };
+    let laptop = Device::new();
+    laptop.call("finish_welcome", json!({})).unwrap();
+    let account = json!({ "network": "x", "handle": "shop", "url": "", "premium": false, "account": null });
+    laptop.call("add_by_hand", account).unwrap();
+    let (_server, link) = serve(&laptop, 0);
+    window.resize(1280, 800);
+    window.visit(link.as_str());
+    window.find("//nav");
+    // only the overview counts a post's copies once
+    let watch = "const real = fetch; window.askedForOverview = false; window.fetch = (path, options) => { \
+        askedForOverview ||= /get_insights/.test(path) && /count_once.:true/.test(options.body); return real(path, options) }";
+    window.script(watch, &[]);
+    let has_asked = || window.script("return askedForOverview", &[]);
+    window.show("#/insights", ".customer-figure");
+    window.find("//*[@id='open-report']");
+    assert_eq!(has_asked(), false);
+    choose(&window, "Followers and views");
+    until_is("whether it has asked", &json!(true), PATIENCE, has_asked);
 }

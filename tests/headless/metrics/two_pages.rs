@@ -63,6 +63,7 @@ fn two_pages_count_each_post_once_and_show_only_what_was_counted() {
         ask(&app, "add_enquiry", json!({ "for_persona": bakery, "post": hiring }));
     }
     ask(&app, "add_enquiry", json!({ "post": hiring, "for_persona": bakery, "is_booking": true }));
+    assert_eq!(ask(&app, "get_customers", json!({ "for_persona": bakery }))["posts"][0]["picture"], photo);
     assert_eq!(app.call("add_enquiry", json!({})).unwrap_err().code, "bad_request", "it would count for no business");
     let color = |request: Value| ask(&app, "get_report_defaults", request)["color"].take();
     assert_ne!(color(json!({ "for_persona": bakery })), color(json!({})), "it has the colour of its cards");

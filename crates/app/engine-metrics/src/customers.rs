@@ -28,7 +28,16 @@ use crate::unmeasured::{published_results, unmeasured};
 #[handler]
 async fn get_customers(call: &Call, mut request: GetCustomers) -> Result<Customers, ApiError> {
     call.narrow(&mut request.filter);
-    customers(&call.engine, &request).await
+    let mut counted = customers(&call.engine, &request).await?;
+    let ids = Vec::from_iter(counted.posts.iter().filter_map(|ranked| ranked.post.measured.post));
+    let stored = call.engine.store.posts(&ids).await.map_err(storage)?;
+    for ranked in &mut counted.posts {
+        let measured = &ranked.post.measured;
+        let post = measured.post.and_then(|post| stored.get(&post));
+        let content = post.map(|post| post.draft.content_for(measured.account).unwrap_or(&post.draft.base));
+        ranked.picture = content.and_then(|content| Some(content.parts.first()?.images.first()?.media));
+    }
+    Ok(counted)
 }
 
 /// In the user's language. [`analytics::customers::texts`] has the sentences in others.

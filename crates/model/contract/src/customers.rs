@@ -2,7 +2,7 @@
 
 use domain::document::Typed;
 use domain::document::enquiry::Enquiry;
-use domain::id::{AccountId, ConversationId, DocumentId, MessageId, PostId};
+use domain::id::{AccountId, ConversationId, DocumentId, MediaId, MessageId, PostId};
 use jiff::Timestamp;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
@@ -175,6 +175,9 @@ pub struct RankedPost {
     /// Only for a post with a link.
     pub clicks: Option<u64>,
     pub views: Option<u64>,
+    /// Its first image, if Sendoff published it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub picture: Option<MediaId>,
 }
 
 /// The reviews on Google that the inbox has.

@@ -15,7 +15,7 @@ mod posts;
 mod tiles;
 mod works;
 
-use contract::analytics::{Collection, Collector, GetCollection, Insights, Period};
+use contract::analytics::{Collection, Collector, GetCollection, Period};
 use contract::metrics_import::MetricsImported;
 use domain::metrics::Source;
 use ui_state::screens::insights::{
@@ -73,12 +73,15 @@ fn Screen(props: &ScreenProps) -> Html {
     let clock = use_clock();
     let (texts, t) = (clock.texts, &clock.texts.insights);
     let persona = use_persona();
+    let is_sample_workspace = use_program().sample;
     let (selection, select) = use_selection(&props.workspace, persona);
     let request = selection.request(clock.today());
-    let insights = use_query(request.clone());
+    let (from, to) = selection.range.days(clock.today());
     let customers_request = selection.customers_request(clock.today());
     let collection = use_query(GetCollection {});
     let (collecting, collect) = use_collect();
+    // a new callback would redraw the tab with each answer that only the bar needs
+    let collect = (*use_memo(texts.language, move |_| collect)).clone();
     let explained = use_state_eq(|| None::<Explained>);
     let offers_competitors = use_offers_competitors();
     let shows_sources = use_state_eq(|| false);
@@ -102,6 +105,7 @@ fn Screen(props: &ScreenProps) -> Html {
         select.reform(move |imported: MetricsImported| selection.showing(&imported, today))
     };
     let explain = setter(&explained);
+    let onexplain = use_callback(explained.setter(), |figure: &'static str, set| set.set(Some(Explained::One(figure))));
     let offer = |shortcut: &'static Shortcut, run: Callback<()>| Bound { cmd: Cmd::Own(shortcut), run, title: None };
     let mut bound = Vec::from(TABS.map(|(tab, shortcut)| offer(shortcut, show.reform(move |()| tab))));
     bound.push(offer(&DEFINITIONS, explain.reform(|()| Some(Explained::All))));
@@ -109,18 +113,22 @@ fn Screen(props: &ScreenProps) -> Html {
     use_commands(bound);
 
     let busy = collecting || accounts.iter().any(|account| account.is_running);
-    let is_sample = accounts.iter().any(|account| account.collector == Collector::Sample)
-        || insights.data.as_ref().is_some_and(|insights| insights.sources.contains(&Source::Sample));
-    let has_nothing = collection.data.is_some()
+    let may_have_nothing = collection.data.is_some()
         && !matches!(selection.tab, Tab::Inbox | Tab::Competitors)
         && (selection.tab != Tab::Customers || accounts.is_empty())
         && accounts.iter().all(|account| account.posts == 0 && account.collected_at.is_none())
+        && selection == Selection { tab: selection.tab, ..Selection::default() };
+    let needs_insights = selection.tab == Tab::Overview || may_have_nothing || explained.is_some();
+    let insights = use_query_if(needs_insights.then(|| request.clone()));
+    let is_sample = is_sample_workspace
+        || accounts.iter().any(|account| account.collector == Collector::Sample)
+        || insights.data.as_ref().is_some_and(|insights| insights.sources.contains(&Source::Sample));
+    let has_nothing = may_have_nothing
         && insights.data.as_ref().is_some_and(|insights| {
             insights.totals.summary.posts + insights.previous_totals.summary.posts == 0
                 && insights.totals.followers.is_none()
                 && insights.totals.activity == Default::default()
-        })
-        && selection == Selection { tab: selection.tab, ..Selection::default() };
+        });
     let skeleton = html! { <Skeleton rows=5 /> };
     let body = match selection.tab {
         _ if has_nothing => html! {
@@ -134,11 +142,9 @@ fn Screen(props: &ScreenProps) -> Html {
             </Empty>
         },
         Tab::Customers => {
-            let onexplain = explain.reform(|figure| Some(Explained::One(figure)));
             html! { <CustomersView request={customers_request.clone()} collecting={busy} oncollect={collect} {onexplain} {onopen} /> }
         }
         Tab::Overview => view(&insights, skeleton, |_| {
-            let onexplain = explain.reform(|figure| Some(Explained::One(figure)));
             html! { if let Some(insights) = insights.data.clone() { <Overview {insights} selection={selection.clone()} onselect={select.clone()} {onexplain} {onopen} /> } }
         }),
         Tab::Posts => html! { <PostTable request={request.clone()} {onopen} /> },
@@ -158,11 +164,8 @@ fn Screen(props: &ScreenProps) -> Html {
         TABS.iter().find(|(tab, _)| key(*tab) == chosen).map_or(Tab::Customers, |(tab, _)| *tab)
     });
     let beside = html! { if is_sample { <span class="st in_review" id="sample-figures" title={t.sample_note()}>{ t.sample() }</span> } };
-    let sub = insights
-        .data
-        .as_ref()
-        .filter(|_| !has_nothing)
-        .map(|insights| subtitle(insights, &accounts, selection.tab, &clock));
+    let before = insights.data.as_ref().map(|insights| insights.previous_period);
+    let sub = (!has_nothing).then(|| subtitle(Period { from, to }, before, &accounts, selection.tab, &clock));
     let troubled = troubled(&accounts);
     let more = [
         (can_collect && !busy).then(|| MenuItem::emitting(t.collect_now(), collect_all.clone()).icon(Icon::Refresh)),
@@ -182,9 +185,7 @@ fn Screen(props: &ScreenProps) -> Html {
             <Bar title={texts.insights.title()} {beside} sub={sub.filter(|sub| !sub.is_empty()).map(Html::from).unwrap_or_default()}>
                 if busy { <span class="sm muted" role="status">{ t.collecting() }</span> }
                 if has_choices && selection.tab != Tab::Works { <PeriodPicker selection={selection.clone()} onselect={select.clone()} /> }
-                if let Some(Period { from, to }) = insights.data.as_ref().map(|insights| insights.period) {
-                    <ReportButton {persona} {from} {to} />
-                }
+                <ReportButton {persona} {from} {to} />
                 <Menu id="insights-more" label={texts.frame.more()} trigger={html! { <Glyph icon={Icon::More} /> }} items={more} class={classes!("btn", "quiet", "icon-only")} end=true />
             </Bar>
             <div class="filters insights-views">
@@ -220,12 +221,11 @@ fn setter<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
 }
 
 /// The period, what it is compared with, and how fresh the figures are.
-fn subtitle(insights: &Insights, accounts: &[Collection], tab: Tab, clock: &Clock) -> String {
+fn subtitle(period: Period, before: Option<Period>, accounts: &[Collection], tab: Tab, clock: &Clock) -> String {
     let (t, time) = (&clock.texts.insights, &clock.texts.time);
-    let (period, before) = (insights.period, insights.previous_period);
     let parts = [
         (tab != Tab::Works).then(|| time.days(period.from, period.to)),
-        (tab == Tab::Overview).then(|| t.compared_with(&time.days(before.from, before.to))),
+        before.filter(|_| tab == Tab::Overview).map(|before| t.compared_with(&time.days(before.from, before.to))),
         accounts.iter().filter_map(|account| account.collected_at).max().map(|at| t.updated(&clock.relative(at))),
     ];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")

@@ -99,6 +99,7 @@ fn credited(mut copies: Vec<PostResult>, leads: &[&Lead]) -> Option<RankedPost> 
         bookings: own.iter().filter(|lead| lead.is_booking).count() as u64,
         clicks: copies.iter().filter_map(|copy| BarePost::from(copy).link_clicks()).reduce(u64::saturating_add),
         views: post.measured.figures.views,
+        picture: None,
         post,
     })
 }

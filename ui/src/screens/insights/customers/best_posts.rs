@@ -3,11 +3,9 @@
 use std::rc::Rc;
 
 use contract::customers::{Customers, RankedPost};
-use contract::posts::GetPost;
 use domain::id::MeasuredId;
 use yew::prelude::*;
 
-use crate::backend::use_query_if;
 use crate::components::Picture;
 use crate::frame::context::use_clock;
 use crate::i18n::use_texts;
@@ -52,11 +50,6 @@ fn BestPost(PostProps { ranked, onopen }: &PostProps) -> Html {
     let clock = use_clock();
     let t = &clock.texts.customers;
     let measured = &ranked.post.measured;
-    let stored = use_query_if(measured.post.map(|post| GetPost { post })).data;
-    let picture = stored.and_then(|view| {
-        let draft = &view.post.draft;
-        Some(draft.content_for(measured.account).unwrap_or(&draft.base).parts.first()?.images.first()?.media)
-    });
     let text: String = measured.text.trim().chars().take(TEXT_SHOWN).collect();
     let results = [
         (ranked.enquiries > 0).then(|| t.enquiries(ranked.enquiries)),
@@ -75,7 +68,7 @@ fn BestPost(PostProps { ranked, onopen }: &PostProps) -> Html {
         <li>
             <button type="button" class="card best-post" onclick={onopen.reform(move |_: MouseEvent| id)}>
                 <span class="best-post-picture">
-                    if let Some(media) = picture {
+                    if let Some(media) = ranked.picture {
                         <Picture {media} alt={text} />
                     } else {
                         <bdi>{ if text.is_empty() { clock.texts.insights.no_text().to_owned() } else { text } }</bdi>

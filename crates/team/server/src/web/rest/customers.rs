@@ -102,7 +102,7 @@ impl From<Figure> for CustomerFigure {
 }
 
 impl From<RankedPost> for CreditedPost {
-    fn from(RankedPost { post, enquiries, bookings, clicks, views }: RankedPost) -> Self {
+    fn from(RankedPost { post, enquiries, bookings, clicks, views, .. }: RankedPost) -> Self {
         let post = post.measured;
         let content_id = post.post.map(PostId::uuid);
         Self { content_id, url: post.url, published_at: Time(post.published_at), enquiries, bookings, clicks, views }
