@@ -35,6 +35,8 @@ use self::events::Events;
 use self::news::CurrentNews;
 
 const CONTRADICTIONS_MAX: usize = 100;
+/// More than the drafts of a month and their Stories.
+const CHECKED_DRAFTS_MAX: usize = 128;
 /// As many claims to avoid as fit in a prompt. The check uses all of them.
 const PROMPT_CLAIMS_MAX: usize = 20;
 /// The passages in which a statement's usual value is looked for.
@@ -74,6 +76,8 @@ struct Indexed {
     /// Recurring posts repeat their texts.
     checked: Mutex<Checked>,
     checked_slides: Mutex<Checked>,
+    /// Several lists show each planned draft, and all are asked again after every edit.
+    checked_drafts: Mutex<Checked>,
 }
 
 /// The results of [`Indexed::check`], which hold on any day.
@@ -127,6 +131,7 @@ impl Indexed {
             usual,
             checked: Mutex::default(),
             checked_slides: Mutex::default(),
+            checked_drafts: Mutex::default(),
         }
     }
 
@@ -248,34 +253,41 @@ pub async fn fact_conflicts_on(
     text: &str,
     day: Date,
 ) -> Result<Vec<Contradiction>, ApiError> {
-    let indexed = indexed(engine, persona).await?;
-    let text = text.to_owned();
-    blocking(move || indexed.conflicts(&text, Some(day), &mut Checked::default())).await
+    CurrentFacts::read(engine, persona).await?.conflicts_on(text, day).await
 }
 
-/// Whether the news lets `right` take the place of `words` in a text that goes out on `day`.
-pub async fn news_allows_fix(
-    engine: &Engine,
-    persona: PersonaId,
-    (text, day): (&str, Date),
-    (words, right): (&str, &str),
-) -> Result<bool, ApiError> {
-    let indexed = indexed(engine, persona).await?;
-    Ok(indexed.news.0.iter().all(|item| item.reading.allows_fix(text, day, words, right)))
-}
+/// A persona's facts and news as they were when they were read, for checking several texts.
+#[derive(Debug)]
+pub struct CurrentFacts(Arc<Indexed>);
 
-/// The `problems` of a text, without those about words that the owner's news makes true on `day`.
-pub async fn without_news(
-    engine: &Engine,
-    persona: PersonaId,
-    (text, day): (&str, Date),
-    mut problems: Vec<Problem>,
-) -> Result<Vec<Problem>, ApiError> {
-    if !problems.is_empty() {
-        let indexed = indexed(engine, persona).await?;
-        problems.retain(|problem| !indexed.news.settles(problem, text, day));
+impl CurrentFacts {
+    pub async fn read(engine: &Engine, persona: PersonaId) -> Result<Self, ApiError> {
+        indexed(engine, persona).await.map(Self)
     }
-    Ok(problems)
+
+    /// For a text that goes out on `day`.
+    pub async fn conflicts_on(&self, text: &str, day: Date) -> Result<Vec<Contradiction>, ApiError> {
+        let indexed = Arc::clone(&self.0);
+        let text = text.to_owned();
+        blocking(move || {
+            let mut checked = indexed.checked_drafts.blocking_lock();
+            if checked.current.len() >= CHECKED_DRAFTS_MAX {
+                checked.forget_unused();
+            }
+            indexed.conflicts(&text, Some(day), &mut checked)
+        })
+        .await
+    }
+
+    /// Whether the news lets `right` take the place of `words` in a text that goes out on `day`.
+    pub fn news_allows_fix(&self, (text, day): (&str, Date), (words, right): (&str, &str)) -> bool {
+        self.0.news.0.iter().all(|item| item.reading.allows_fix(text, day, words, right))
+    }
+
+    /// Whether a text's problem is about words that the owner's news makes true on `day`.
+    pub fn news_settles(&self, problem: &Problem, text: &str, day: Date) -> bool {
+        self.0.news.settles(problem, text, day)
+    }
 }
 
 /// A passage with its parts.

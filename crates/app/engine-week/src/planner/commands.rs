@@ -40,7 +40,7 @@ pub(super) async fn views(engine: &Engine, entries: &[Entry]) -> Result<Vec<Plan
     let files = entries.iter().flat_map(|entry| entry.post.draft.images()).collect();
     let (texts, accounts) = (engine.file_texts(&files).await?, engine.accounts().await?);
     let mut views = Vec::new();
-    for entry in entries {
+    for (entry, doubts) in entries.iter().zip(Doubts::of_all(engine, entries, &texts).await?) {
         let (draft, proposal, edited) = (&entry.post.draft, &entry.proposal, entry.is_edited());
         let (text, mut networks, mut versions) = (draft.base.words(), Vec::<Network>::new(), Vec::new());
         for target in &draft.targets {
@@ -53,7 +53,6 @@ pub(super) async fn views(engine: &Engine, entries: &[Entry]) -> Result<Vec<Plan
         }
         networks.sort_unstable();
         networks.dedup();
-        let doubts = Doubts::of(engine, entry, &texts).await?;
         let edited_outside_text = edited && domain::text::closing::same_words(&text, &proposal.text);
         views.push(PlannedDraftView {
             post: entry.post.id,

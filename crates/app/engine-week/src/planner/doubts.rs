@@ -1,7 +1,7 @@
 //! What is wrong with a planned draft as it is now, with one warning for each mistake.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, btree_map};
 
 use assistant::week::findings::differing;
 use assistant::week::recheck::{distinct, overlap, shows, stands, words_of, wrong_weekdays};
@@ -11,15 +11,17 @@ use contract::facts::{Contradiction, ContradictionKind};
 use contract::plan_warnings::{Cause, PlanWarning, Why};
 use domain::assist::Warning;
 use domain::document::draft_checks::Finding;
+use domain::id::PersonaId;
 use domain::post::Content;
 use domain::shown::{self, FileTexts};
 use engine_assistant::ai::told::languages_on;
+use engine_assistant::facts::CurrentFacts;
 use engine_assistant::facts::confirmed::{Quotation, settles};
-use engine_assistant::facts::{fact_conflicts_on, without_news};
 use engine_core::engine::Engine;
+use tokio::sync::OnceCell;
 
 use super::news_hold::Hold;
-use super::news_items::reasons_to_wait;
+use super::news_items::Waiting;
 use super::stored::{Entry, recent};
 
 /// Nobody reads more. The others appear as these are settled.
@@ -36,27 +38,63 @@ pub(super) struct Doubts {
     pub fixed: Vec<String>,
 }
 
-impl Doubts {
+/// What all of a persona's drafts are compared with.
+pub(super) struct Background {
+    pub facts: CurrentFacts,
+    waiting: Waiting,
+    /// Read once a draft repeats another.
+    recent: OnceCell<Vec<Entry>>,
+}
+
+impl Background {
     #[boxed::boxed]
-    pub(super) async fn of(engine: &Engine, entry: &Entry, files: &FileTexts) -> Result<Self, ApiError> {
+    pub(super) async fn read(engine: &Engine, persona: PersonaId) -> Result<Self, ApiError> {
+        let facts = CurrentFacts::read(engine, persona).await?;
+        Ok(Self { facts, waiting: Waiting::read(engine, persona).await?, recent: OnceCell::new() })
+    }
+}
+
+impl Doubts {
+    /// Of each entry, in order.
+    #[boxed::boxed]
+    pub(super) async fn of_all(engine: &Engine, entries: &[Entry], files: &FileTexts) -> Result<Vec<Self>, ApiError> {
+        let mut backgrounds = BTreeMap::new();
+        let mut all = Vec::new();
+        for entry in entries {
+            let background = match backgrounds.entry(entry.persona) {
+                btree_map::Entry::Occupied(known) => known.into_mut(),
+                btree_map::Entry::Vacant(place) => place.insert(Background::read(engine, entry.persona).await?),
+            };
+            all.push(Self::of(engine, background, entry, files).await?);
+        }
+        Ok(all)
+    }
+
+    #[boxed::boxed]
+    pub(super) async fn of(
+        engine: &Engine,
+        background: &Background,
+        entry: &Entry,
+        files: &FileTexts,
+    ) -> Result<Self, ApiError> {
         let statements = shown::statements(&entry.post.draft, files);
         let day = entry.time.local.date();
-        let mut found = fact_conflicts_on(engine, entry.persona, &statements, day).await?;
+        let mut found = background.facts.conflicts_on(&statements, day).await?;
         if !found.is_empty() {
             let facts = engine_assistant::facts::stored(engine, entry.persona).await?;
             let quotation = Quotation::new(&entry.proposal, entry.planned_at, &entry.post.draft);
             found.retain(|one| !quotation.excuses(one, &facts));
         }
-        let mut problems =
-            without_news(engine, entry.persona, (&statements, day), entry.proposal.problems.clone()).await?;
+        let mut problems = entry.proposal.problems.clone();
+        problems.retain(|problem| !background.facts.news_settles(problem, &statements, day));
         if problems.iter().any(|problem| matches!(problem, Problem::Language { .. })) {
             // the owner may have chosen that language since
             let chosen = languages_on(engine, entry.persona, day).await?;
             problems.retain(|problem| !matches!(problem, Problem::Language { found, .. } if chosen.contains(found)));
         }
         if problems.iter().any(|problem| matches!(problem, Problem::TooSimilar { .. })) {
-            let mut others = recent(engine, Some(entry.persona)).await?;
-            others.retain(|other| other.post.id != entry.post.id);
+            let all = background.recent.get_or_try_init(|| recent(engine, Some(entry.persona))).await?;
+            let others = Vec::from_iter(all.iter().filter(|other| other.post.id != entry.post.id));
             problems.retain(|problem| !repeats_only_discarded(problem, &others));
         }
         let draft = Current { entry, texts: Vec::from_iter(shown::texts(&entry.post.draft, files)) };
@@ -73,7 +111,7 @@ impl Doubts {
         warnings.extend(Hold::warning(engine, entry, files));
         let waits =
             |reason: String| PlanWarning { why: Why::Note { reason }, words: None, fix: None, confirmed: false };
-        warnings.splice(0..0, reasons_to_wait(engine, entry, &draft.texts).await?.into_iter().map(waits));
+        warnings.splice(0..0, background.waiting.reasons(engine, entry, &draft.texts).into_iter().map(waits));
         let mut hints = entry.proposal.warnings.clone();
         hints.retain(|hint| !entry.is_edited() || draft.shows(&hint.text));
         let is_on_card = |words: &String| shows(&pictured, words) && !draft.typed().any(|text| shows(&text, words));
@@ -105,12 +143,12 @@ impl Doubts {
 }
 
 /// Whether the problem is a likeness to a draft that has been discarded since. It names that by the start of its text or title.
-fn repeats_only_discarded(problem: &Problem, others: &[Entry]) -> bool {
+fn repeats_only_discarded(problem: &Problem, others: &[&Entry]) -> bool {
     let Problem::TooSimilar { to } = problem else { return false };
     let start = to.trim_end_matches('…');
     let is_named =
         |other: &&Entry| other.proposal.text.starts_with(start) || other.proposal.topic.source.title.starts_with(start);
-    let named: Vec<&Entry> = others.iter().filter(is_named).collect();
+    let named: Vec<&Entry> = others.iter().copied().filter(is_named).collect();
     // a draft with the same problem was another repeat, and not the original
     named.iter().all(|other| other.is_discarded())
         && named.iter().any(|other| !other.proposal.problems.contains(problem))

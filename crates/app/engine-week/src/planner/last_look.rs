@@ -20,7 +20,7 @@ use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::bad_field;
 
-use super::doubts::Doubts;
+use super::doubts::{Background, Doubts};
 use super::findings::Findings;
 use super::runs::Run;
 use super::stored::{self, Entry};
@@ -188,7 +188,8 @@ pub(super) async fn import(call: &Call, persona: PersonaId, answer: String) -> R
         let now = stored::open(engine, post).await?;
         let files = engine.file_texts(&now.post.draft.images()).await?;
         let is_its_own = |warning: &PlanWarning| matches!(warning.why, Why::Meaning { .. } | Why::Picture { .. });
-        let is_doubtful = Doubts::of(engine, &now, &files).await?.warnings.iter().any(is_its_own);
+        let background = Background::read(engine, now.persona).await?;
+        let is_doubtful = Doubts::of(engine, &background, &now, &files).await?.warnings.iter().any(is_its_own);
         if is_doubtful { &mut imported.doubtful } else { &mut imported.fixed }.push(post);
     }
     Ok(imported)

@@ -9,6 +9,7 @@ use contract::ApiError;
 use contract::news::{ItemKind, ItemView, ReadBy};
 use domain::Reject;
 use domain::document::fact::Fact;
+use domain::document::instruction::Instruction;
 use domain::document::instruction::{Instruction, Settings};
 use domain::document::news::{Kind, News};
 use domain::document::planned_draft::Topic;
@@ -215,34 +216,43 @@ impl Stored {
     }
 }
 
-/// Why a draft that shows these `texts` waits: the open questions that it depends on, and the instructions that it repeats.
-#[boxed::boxed]
-pub(super) async fn reasons_to_wait(
-    engine: &Engine,
-    entry: &Entry,
-    texts: &[Cow<'_, str>],
-) -> Result<Vec<String>, ApiError> {
-    let t = engine.texts().questions;
-    let topic = &entry.proposal.topic;
-    let mut reasons = Vec::new();
-    if topic.item.is_some() || topic.is_own() {
-        for asking in Stored::asking(engine, Some(entry.persona)).await? {
-            // a post may quote a second item
-            let is_quoted = topic.item.is_some() && topic.source.text.contains(&asking.news.text);
-            let Some(question) = asking.news.item.question.as_ref().filter(|_| is_quoted || asking.has(entry)) else {
-                continue;
-            };
-            let part = topic.part.filter(|_| asking.has(entry));
-            if is_true_either_way(&asking.news, part, entry.time.local.date(), &texts.join("\n")) {
-                continue;
+/// What may keep a persona's drafts waiting.
+pub(super) struct Waiting {
+    asking: Vec<Stored>,
+    instructions: Vec<Typed<Instruction>>,
+}
+
+impl Waiting {
+    pub(super) async fn read(engine: &Engine, persona: PersonaId) -> Result<Self, ApiError> {
+        let asking = Stored::asking(engine, Some(persona)).await?;
+        Ok(Self { asking, instructions: instructions(engine, persona).await? })
+    }
+
+    /// Why a draft that shows these `texts` waits: the open questions that it depends on, and the instructions that it repeats.
+    pub(super) fn reasons(&self, engine: &Engine, entry: &Entry, texts: &[Cow<'_, str>]) -> Vec<String> {
+        let t = engine.texts().questions;
+        let topic = &entry.proposal.topic;
+        let mut reasons = Vec::new();
+        if topic.item.is_some() || topic.is_own() {
+            for asking in &self.asking {
+                // a post may quote a second item
+                let is_quoted = topic.item.is_some() && topic.source.text.contains(&asking.news.text);
+                let Some(question) = asking.news.item.question.as_ref().filter(|_| is_quoted || asking.has(entry))
+                else {
+                    continue;
+                };
+                let part = topic.part.filter(|_| asking.has(entry));
+                if is_true_either_way(&asking.news, part, entry.time.local.date(), &texts.join("\n")) {
+                    continue;
+                }
+                reasons.push(t.news_waits(question.text.as_deref().unwrap_or(t.news_which_days())));
             }
-            reasons.push(t.news_waits(question.text.as_deref().unwrap_or(t.news_which_days())));
         }
-    }
-    for Typed { text: instruction, .. } in instructions(engine, entry.persona).await? {
-        if texts.iter().any(|text| quotes_instruction(text, &instruction.text)) {
-            reasons.push(t.news_quotes_instruction(&shortened(&instruction.text, QUOTED_MAX)));
+        for Typed { text: instruction, .. } in &self.instructions {
+            if texts.iter().any(|text| quotes_instruction(text, &instruction.text)) {
+                reasons.push(t.news_quotes_instruction(&shortened(&instruction.text, QUOTED_MAX)));
+            }
         }
+        reasons
     }
-    Ok(reasons)
 }

@@ -22,14 +22,14 @@ use domain::post::{Content, Draft, Post, Visibility};
 use domain::shown::{self, FileTexts};
 use engine_assistant::facts::commands::TEXT_MAX;
 use engine_assistant::facts::confirmed::Confirmations;
-use engine_assistant::facts::{fact_conflicts_on, news_allows_fix};
+use engine_assistant::facts::fact_conflicts_on;
 use engine_cards::Reworded;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::{bad_field, storage};
 use jiff::civil::Date;
 
-use super::doubts::{Doubts, contradiction_of, of_last_look};
+use super::doubts::{Background, Doubts, contradiction_of, of_last_look};
 use super::findings::Findings;
 use super::stored::{self, Entry};
 use super::{last_look, persona_of, sources};
@@ -40,15 +40,16 @@ async fn list_plan_warnings(call: &Call, command: ListPlanWarnings) -> Result<Pl
     let call = &call.for_persona(Some(persona)).await?;
     let entries = stored::recent(&call.engine, Some(persona)).await?;
     let files = call.engine.file_texts(&entries.iter().flat_map(|entry| entry.post.draft.images()).collect()).await?;
+    let background = Background::read(&call.engine, persona).await?;
     let mut list = PlanWarnings::default();
     for entry in entries.iter().filter(|entry| entry.is_open()) {
-        list.drafts.push(listed(entry, with_fixes(&call.engine, entry, &files).await?));
+        list.drafts.push(listed(entry, with_fixes(&call.engine, &background, entry, &files).await?));
         list.unread.extend(entry.is_unread().then_some(entry.post.id));
     }
     // the week keeps showing a post once it is scheduled, and with it what was checked
     let is_ahead = |entry: &Entry| entry.post.schedule.as_ref().is_some_and(|time| time.at > call.engine.now());
     for entry in entries.iter().filter(|entry| is_ahead(entry) && !entry.post.deleted) {
-        list.scheduled.push(listed(entry, on_its_day(&call.engine, entry, &files).await?));
+        list.scheduled.push(listed(entry, on_its_day(&call.engine, &background, entry, &files).await?));
     }
     let mut shown = entries.iter().filter(|entry| entry.is_open() || (is_ahead(entry) && !entry.post.deleted));
     let is_written = shown.any(|entry| !entry.proposal.model.is_empty() || entry.is_edited());
@@ -62,10 +63,15 @@ fn listed(entry: &Entry, Doubts { warnings, on_card, fixed, .. }: Doubts) -> Dra
 
 /// A scheduled post may have been moved since it was planned.
 #[boxed::boxed]
-async fn on_its_day(engine: &Engine, entry: &Entry, files: &FileTexts) -> Result<Doubts, ApiError> {
+async fn on_its_day(
+    engine: &Engine,
+    background: &Background,
+    entry: &Entry,
+    files: &FileTexts,
+) -> Result<Doubts, ApiError> {
     let mut entry = entry.clone();
     entry.time = entry.post.schedule.clone().unwrap_or(entry.time);
-    Doubts::of(engine, &entry, files).await
+    Doubts::of(engine, background, &entry, files).await
 }
 
 async fn language(call: &Call, persona: PersonaId) -> Result<String, ApiError> {
@@ -88,15 +94,20 @@ fn right_value(warning: &PlanWarning) -> Option<&String> {
 }
 
 #[boxed::boxed]
-async fn with_fixes(engine: &Engine, entry: &Entry, files: &FileTexts) -> Result<Doubts, ApiError> {
+async fn with_fixes(
+    engine: &Engine,
+    background: &Background,
+    entry: &Entry,
+    files: &FileTexts,
+) -> Result<Doubts, ApiError> {
     let statements = shown::statements(&entry.post.draft, files);
-    let mut doubts = Doubts::of(engine, entry, files).await?;
+    let mut doubts = Doubts::of(engine, background, entry, files).await?;
     for warning in doubts.warnings.iter_mut().filter(|warning| !warning.confirmed) {
         let Some((words, right)) = warning.words.as_ref().zip(right_value(warning).cloned()) else { continue };
         let Some(fixed) = Fix::new(words, &right).map(|fix| fix.applied_to(&statements)) else { continue };
         // the same value may be right for another item in the post, or on another day
         let day = entry.time.local.date();
-        let after = fact_conflicts_on(engine, entry.persona, &fixed, day).await?;
+        let after = background.facts.conflicts_on(&fixed, day).await?;
         // a new date alone would make the "tomorrow" beside it false
         let is_around = |finding: &Finding| {
             let Finding::Outdated { words: all } = finding else { return false };
@@ -105,7 +116,7 @@ async fn with_fixes(engine: &Engine, entry: &Entry, files: &FileTexts) -> Result
         let is_safe = fixed != statements
             && !entry.findings().any(is_around)
             && !after.iter().any(|found| overlap(&found.found, &right))
-            && news_allows_fix(engine, entry.persona, (&statements, day), (words, &right)).await?;
+            && background.facts.news_allows_fix((&statements, day), (words, &right));
         warning.fix = is_safe.then_some(right);
     }
     Ok(doubts)
@@ -171,7 +182,8 @@ async fn doubted(engine: &Engine, post: PostId, words: &str) -> Result<Doubted, 
     let entry = stored::find(engine, post).await?;
     if let Some(entry) = entry.as_ref().filter(|entry| !entry.post.deleted) {
         let files = engine.file_texts(&entry.post.draft.images()).await?;
-        let mut warnings = on_its_day(engine, entry, &files).await?.warnings;
+        let background = Background::read(engine, entry.persona).await?;
+        let mut warnings = on_its_day(engine, &background, entry, &files).await?.warnings;
         warnings.retain(|warning| warning.words.as_deref() == Some(words));
         let caption = entry.post.draft.base.words();
         let texts = texts_of(engine, &entry.post.draft).await?;
@@ -227,7 +239,8 @@ async fn fix_plan_warning(call: &Call, command: FixPlanWarning) -> Result<PlanWa
     let offers_it =
         |warning: &PlanWarning| warning.words.as_ref() == Some(&words) && warning.fix.as_ref() == Some(&right);
     let files = engine.file_texts(&entry.post.draft.images()).await?;
-    let is_offered = with_fixes(engine, &entry, &files).await?.warnings.iter().any(offers_it);
+    let background = Background::read(engine, entry.persona).await?;
+    let is_offered = with_fixes(engine, &background, &entry, &files).await?.warnings.iter().any(offers_it);
     let is_its_finding = |finding: &&Finding| of_last_look(finding).is_some_and(|warning| offers_it(&warning));
     if let Some(finding) = entry.findings().filter(is_its_finding).last().filter(|_| is_offered) {
         let undo = last_look::fix(&call.for_persona(Some(entry.persona)).await?, post, finding).await?;
