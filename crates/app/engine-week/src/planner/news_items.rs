@@ -9,7 +9,6 @@ use contract::ApiError;
 use contract::news::{ItemKind, ItemView, ReadBy};
 use domain::Reject;
 use domain::document::fact::Fact;
-use domain::document::instruction::Instruction;
 use domain::document::instruction::{Instruction, Settings};
 use domain::document::news::{Kind, News};
 use domain::document::planned_draft::Topic;
