@@ -85,6 +85,8 @@ fn it_is_complete_in_both_languages_and_an_unchanged_one_follows_the_day() {
         assert_eq!(by_network.iter().filter(|group| group["summary"]["engagements"].as_u64() > Some(0)).count(), 4);
         let trends = laptop.ask("list_trends", json!({}));
         assert!(list(&trends["trends"]).iter().filter(|trend| trend["rising"] == true).count() >= 3, "{trends}");
+        let group = laptop.ask("list_photo_groups", json!({}))[0].take();
+        assert_eq!((list(&group["photos"]).len(), list(&group["aside"]).len()), (2, 1));
         let runs = laptop.ask("list_automation_runs", json!({}));
         let made: Vec<&Value> = list(&runs).iter().filter(|run| run["outcome"] == "scheduled").collect();
         assert_eq!(made.len(), 5, "{runs}");

@@ -25,9 +25,12 @@ pub(super) enum Photo {
     Cupping,
     Cups,
     Farm,
+    FrenchPress,
+    Grinder,
     Iced,
     Latte,
     Logo,
+    MokaPot,
     Portrait,
     PourOver,
     Roaster,
@@ -47,16 +50,19 @@ const ORIGIN: Both = ["Origin", "Ursprung"];
 
 /// The file, its name, its folder and its alt text.
 #[rustfmt::skip]
-const FILES: [(Photo, &[u8], Both, Both, Both); 13] = [
+const FILES: [(Photo, &[u8], Both, Both, Both); 16] = [
     (Photo::Bags, include_bytes!("images/bags.jpg"), ["coffee-bags", "kaffeebeutel"], ROASTERY, ["Three coffee bags in green, brown and yellow, each with a kestrel logo.", "Drei Kaffeebeutel in Grün, Braun und Gelb, jeder mit einem Falken als Logo."]),
     (Photo::Beans, include_bytes!("images/beans.jpg"), ["roast-levels", "roestgrade"], ROASTERY, ["Coffee beans in five columns, from green to dark brown.", "Kaffeebohnen in fünf Spalten, von Grün bis Dunkelbraun."]),
     (Photo::Cherries, include_bytes!("images/cherries.jpg"), ["coffee-cherries", "kaffeekirschen"], ORIGIN, ["A branch with ripe red coffee cherries.", "Ein Zweig mit reifen roten Kaffeekirschen."]),
     (Photo::Cupping, include_bytes!("images/cupping.jpg"), ["tasting-table", "verkostung"], ROASTERY, ["Six bowls of coffee and a tasting spoon, seen from above.", "Sechs Schalen Kaffee und ein Probierlöffel, von oben gesehen."]),
     (Photo::Cups, include_bytes!("images/cups.jpg"), ["two-cups", "zwei-tassen"], CAFE, ["A red cup and a blue cup steaming side by side.", "Eine rote und eine blaue Tasse dampfen nebeneinander."]),
     (Photo::Farm, include_bytes!("images/farm.jpg"), ["huila-farm", "finca-in-huila"], ORIGIN, ["Rows of coffee bushes below mountains and a red sun.", "Reihen von Kaffeesträuchern vor Bergen und einer roten Sonne."]),
+    (Photo::FrenchPress, include_bytes!("images/press.jpg"), ["french-press", "french-press"], CAFE, ["A French press full of coffee, beside a white cup.", "Eine French Press voller Kaffee neben einer weißen Tasse."]),
+    (Photo::Grinder, include_bytes!("images/grinder.jpg"), ["hand-grinder", "handmuehle"], CAFE, ["A wooden hand grinder with a red knob on its crank.", "Eine Handmühle aus Holz mit rotem Knauf an der Kurbel."]),
     (Photo::Iced, include_bytes!("images/iced.jpg"), ["cold-brew", "cold-brew"], CAFE, ["Two glasses of iced coffee and a slice of orange.", "Zwei Gläser Kaffee auf Eis und eine Orangenscheibe."]),
     (Photo::Latte, include_bytes!("images/latte.jpg"), ["flat-white", "flat-white"], CAFE, ["A flat white with a tulip in the foam, on a pink saucer.", "Ein Flat White mit Tulpenmuster auf einer rosa Untertasse."]),
     (Photo::Logo, LOGO, ["logo", "logo"], LOGOS, ["The roastery’s kestrel logo.", "Das Falkenlogo der Rösterei."]),
+    (Photo::MokaPot, include_bytes!("images/moka.jpg"), ["moka-pot", "espressokocher"], CAFE, ["A blue moka pot beside a red cup.", "Ein blauer Espressokocher neben einer roten Tasse."]),
     (Photo::Portrait, PORTRAIT, ["portrait", "portraet"], LOGOS, ["A drawn portrait.", "Ein gezeichnetes Porträt."]),
     (Photo::PourOver, include_bytes!("images/pourover.jpg"), ["pour-over", "handfilter"], CAFE, ["A kettle pours water into a red filter on a glass jug.", "Aus einem Kessel fließt Wasser in einen roten Filter auf einer Glaskanne."]),
     (Photo::Roaster, include_bytes!("images/roaster.jpg"), ["drum-roaster", "trommelroester"], ROASTERY, ["A drum roaster with fresh beans in its cooling tray.", "Ein Trommelröster mit frischen Bohnen im Kühlsieb."]),
@@ -83,9 +89,10 @@ pub(super) fn store(folder: &Folder, language: Language, then: Timestamp) -> Res
 }
 
 impl Builder {
-    /// Yesterday's photos from the roastery, which wait for their line.
+    /// Yesterday's photos of brewing gear, which wait for their line. No post may show them, or the group isn't listed.
     pub(super) fn add_photo_group(&mut self) -> Result<(), Reject> {
-        let files = [Photo::Roaster, Photo::Beans, Photo::Cupping].iter().filter_map(|photo| self.library.get(photo));
+        let files =
+            [Photo::Grinder, Photo::MokaPot, Photo::FrenchPress].iter().filter_map(|photo| self.library.get(photo));
         let mut group = PhotoGroup {
             persona: Some(Persona::Shop.id()),
             kept: files.map(|file| file.id).collect(),
