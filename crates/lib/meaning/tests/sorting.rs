@@ -1,6 +1,6 @@
 //! Sorting by phrases, and learning from corrections. The messages are made up.
 
-use meaning::sort::{Classifier, Evidence, Examples, Kind, Message, Signal};
+use meaning::sort::{Classifier, Evidence, Kind, Message, Signal};
 
 #[test]
 fn messages_are_sorted_by_rules() {
@@ -32,14 +32,6 @@ fn messages_are_sorted_by_rules() {
     };
     let wrong = cases.iter().flat_map(|(expected, texts)| texts.split('|').filter(|text| sorted(text) != *expected));
     assert_eq!(wrong.collect::<Vec<_>>(), [""; 0]);
-}
-
-#[test]
-fn one_correction_sorts_similar_messages_and_no_others() {
-    let examples = Examples::new([("@ada The queue went round the block again", 'c'), ("This rye bread slaps", 'p')]);
-    let learned = |text| examples.category(&Message::new(text));
-    assert_eq!(learned("Queues down the block today"), Some(('c', vec!["Queues".to_owned(), "block".to_owned()])));
-    assert_eq!(learned("@ada Do you sell bread on Sundays?"), None);
 }
 
 fn kind(classifier: &Classifier, message: &Message<'_>) -> Option<Kind> {

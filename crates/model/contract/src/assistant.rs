@@ -191,13 +191,9 @@ pub struct CheckVoice {
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VoiceCheck {
-    /// How many posts it learned from. Habits need at least [`VoiceCheck::POSTS_MIN`].
+    /// How many posts it learned from. Habits need at least ten.
     pub posts: u32,
     pub hints: Vec<Hint>,
     /// The persona whose habits fit best, if at least two have enough posts.
     pub closest: Option<PersonaId>,
-}
-
-impl VoiceCheck {
-    pub const POSTS_MIN: u32 = 10;
 }

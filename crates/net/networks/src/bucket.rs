@@ -31,8 +31,6 @@ pub enum Action<'a> {
     /// Downloads a small object by its signed URL, as a network would.
     Get,
     Delete,
-    /// Only signs a URL that lasts this long. S3 allows seven days.
-    Sign(Duration),
     /// Asks for the headers of this unsigned URL, without the bucket's keys.
     CheckPublic(&'a str),
     /// Downloads an object of up to this many bytes.
@@ -106,7 +104,6 @@ async fn send(
             let request = Request::put(s3.put_object(Some(&keys), object).sign(SIGNED_FOR));
             request.body(mime, bytes.clone()).timeout(wire::upload_timeout(bytes.len()))
         }
-        Action::Sign(lasts) => return Ok((s3.get_object(Some(&keys), object).sign(lasts).into(), Vec::new())),
         Action::Download(most) => Request::get(&url).max_response_bytes(most).timeout(wire::upload_timeout(most)),
         Action::List { token } => {
             // a listing is a GET of the bucket itself

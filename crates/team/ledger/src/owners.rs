@@ -66,15 +66,6 @@ impl Ledger {
         Ok(rows.iter().map(StoredRow::record).collect::<Result<_, _>>()?)
     }
 
-    /// Changes when [`Ledger::update_owners`] is due.
-    ///
-    /// # Errors
-    /// As [`Ledger::records_of_kind`].
-    #[boxed::boxed]
-    pub async fn owners_fingerprint(&self, organisation: OrganisationId) -> Result<String, Fault> {
-        Ok(self.owners_stamp(organisation).await?.fingerprint)
-    }
-
     /// Reads only the personas and accounts.
     ///
     /// # Errors

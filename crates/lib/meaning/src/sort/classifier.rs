@@ -17,13 +17,13 @@ const LEFT_ALONE_TRUST: f32 = 1.5;
 
 /// Numbers the features of the examples, and counts the examples that have each.
 #[derive(Debug, Default)]
-pub(super) struct Vocabulary {
+struct Vocabulary {
     places: HashMap<String, (usize, usize)>,
     examples: usize,
 }
 
 impl Vocabulary {
-    pub(super) fn new<'a>(examples: impl Iterator<Item = &'a Message<'a>>) -> Self {
+    fn new<'a>(examples: impl Iterator<Item = &'a Message<'a>>) -> Self {
         let mut vocabulary = Self::default();
         for message in examples {
             vocabulary.examples += 1;
@@ -45,7 +45,7 @@ impl Vocabulary {
         words.into_iter().filter_map(|(known, written)| Some((known?.0, scale * rarity(known?.1), written))).collect()
     }
 
-    pub(super) fn features(&self, message: &Message<'_>) -> Features {
+    fn features(&self, message: &Message<'_>) -> Features {
         let words = self.words(message).into_iter().map(|(place, value, _)| (place, value));
         let account = self.places.get(&account_feature(message)).map(|(place, _)| (*place, ONE_ACCOUNT));
         // so that it learns how far to trust weak signs
@@ -56,7 +56,7 @@ impl Vocabulary {
     }
 
     /// The message's longer words and emoji that raise its score most.
-    pub(super) fn evidence(&self, weights: &Weights, message: &Message<'_>) -> Vec<String> {
+    fn evidence(&self, weights: &Weights, message: &Message<'_>) -> Vec<String> {
         let words = self.words(message).into_iter().filter(|(.., written)| written.len() > 3);
         let mut words: Vec<_> = words.map(|(place, value, written)| (weights.at(place) * value, written)).collect();
         words.sort_by(|one, other| other.0.total_cmp(&one.0));

@@ -5,11 +5,10 @@ mod regression;
 mod signs;
 mod vectors;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use self::classifier::Vocabulary;
 pub use self::classifier::{Classifier, Evidence};
-use self::regression::{Example, Features, Weights};
+use self::regression::Features;
 use self::signs::{Signs, is_link};
 use crate::tokens::{Shape, Token, split};
 
@@ -111,41 +110,5 @@ impl<'a> Message<'a> {
             Some((word, self.text.get(token.span.clone())?))
         });
         words.collect()
-    }
-}
-
-/// Learns any categories from examples alone. The inbox uses [`Classifier`].
-#[derive(Debug)]
-pub struct Examples<C> {
-    vocabulary: Vocabulary,
-    categories: Vec<(C, Weights)>,
-}
-
-impl<C: Copy + Ord> Examples<C> {
-    const START: f32 = -0.7;
-
-    pub fn new<'a>(sorted: impl IntoIterator<Item = (&'a str, C)>) -> Self {
-        let sorted: Vec<_> = sorted.into_iter().map(|(text, category)| (Message::new(text), category)).collect();
-        let vocabulary = Vocabulary::new(sorted.iter().map(|(message, _)| message));
-        let rows: Vec<_> = sorted.iter().map(|(message, category)| (vocabulary.features(message), *category)).collect();
-        let fit = |category: C| {
-            let examples = rows.iter().map(|(features, label)| Example {
-                features,
-                start: Self::START,
-                target: f32::from(u8::from(*label == category)),
-                weight: 1.0,
-            });
-            (category, Weights::fit(&examples.collect::<Vec<_>>()))
-        };
-        let categories: BTreeSet<C> = rows.iter().map(|(_, category)| *category).collect();
-        Self { categories: categories.into_iter().map(fit).collect(), vocabulary }
-    }
-
-    /// The likeliest category, if it is likely, and the words that speak for it.
-    pub fn category(&self, message: &Message<'_>) -> Option<(C, Vec<String>)> {
-        let features = self.vocabulary.features(message);
-        let scores = self.categories.iter().map(|one| (Self::START + one.1.score(&features), one));
-        let (score, (category, weights)) = scores.max_by(|one, other| one.0.total_cmp(&other.0))?;
-        (score > 0.0).then(|| (*category, self.vocabulary.evidence(weights, message)))
     }
 }

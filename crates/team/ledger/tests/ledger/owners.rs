@@ -44,10 +44,10 @@ async fn a_post_follows_its_account_between_personas(mut desk: Desk) {
 
     for (client, lists, sees) in [(CAFE, true, false), (BAKERY, true, true), (GYM, true, true), (BAKERY, false, false)]
     {
-        let before = desk.ledger.owners_fingerprint(desk.org).await.unwrap();
+        let before = desk.ledger.owners_stamp(desk.org).await.unwrap().fingerprint;
         let text = text(Vec::from_iter(lists.then_some(account)));
         desk.does(&Mutation::EditPersona { persona: persona(client), text, base: None }).await;
-        assert_ne!(desk.ledger.owners_fingerprint(desk.org).await.unwrap(), before);
+        assert_ne!(desk.ledger.owners_stamp(desk.org).await.unwrap().fingerprint, before);
         let (one, other) =
             tokio::join!(desk.ledger.update_owners(desk.org, noon()), desk.ledger.update_owners(desk.org, noon()));
         assert_eq!((one, other), (Ok(()), Ok(())));
