@@ -77,7 +77,9 @@ impl Doubts {
         entry: &Entry,
         files: &FileTexts,
     ) -> Result<Self, ApiError> {
-        let statements = shown::statements(&entry.post.draft, files);
+        let [typed, cards, captions] = shown::statements_by_source(&entry.post.draft, files);
+        let pictured = cards + &captions;
+        let statements = typed + &pictured;
         let day = entry.time.local.date();
         let mut found = background.facts.conflicts_on(&statements, day).await?;
         if !found.is_empty() {
@@ -103,8 +105,6 @@ impl Doubts {
         let mut warnings = draft.contradictions(found);
         warnings.extend(draft.problems(problems, &warnings));
         draft.add_readings(&mut warnings);
-        let [_, cards, captions] = shown::statements_by_source(&entry.post.draft, files);
-        let pictured = cards + &captions;
         draft.add_mismatch(&pictured, &mut warnings);
         warnings.extend(draft.outdated(engine, &warnings));
         draft.add_wrong_weekdays(engine, wrong_weekdays(&statements, day), &mut warnings);

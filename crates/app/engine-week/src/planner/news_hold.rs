@@ -30,9 +30,9 @@ fn shown_by(entry: &Entry, files: &FileTexts) -> ContentHash {
 
 impl Hold {
     /// The news that the finding quotes, if it is this hold of a post that shows this `now`.
-    fn news(self, finding: &Finding, now: ContentHash) -> Option<&String> {
+    fn news(self, finding: &Finding, now: impl Fn() -> ContentHash) -> Option<&String> {
         match (self, finding) {
-            (Self::Corrected, Finding::NewsCorrected { news, shown }) if *shown == now => Some(news),
+            (Self::Corrected, Finding::NewsCorrected { news, shown }) if *shown == now() => Some(news),
             (Self::Removed, Finding::NewsRemoved { news }) => Some(news),
             _ => None,
         }
@@ -47,13 +47,12 @@ impl Hold {
             Self::Corrected => Finding::NewsCorrected { news: quoted.clone(), shown },
             Self::Removed => Finding::NewsRemoved { news: quoted.clone() },
         };
-        let is_earlier = |finding: &Finding| confirms(finding, &quoted) || self.news(finding, shown).is_some();
+        let is_earlier = |finding: &Finding| confirms(finding, &quoted) || self.news(finding, || shown).is_some();
         Findings::of(entry).change(engine, is_earlier, vec![hold]).await
     }
 
     fn quoted<'a>(self, entry: &'a Entry, files: &FileTexts) -> Option<&'a String> {
-        let now = shown_by(entry, files);
-        entry.findings().filter_map(|finding| self.news(finding, now)).last()
+        entry.findings().filter_map(|finding| self.news(finding, || shown_by(entry, files))).last()
     }
 
     /// The news that it quotes, if the post has this hold and nobody has confirmed it.
