@@ -1,13 +1,30 @@
 // Starts the interface. A file of its own, because the content security policy allows no inline script.
-// For `__wasm_split.js` too. The shell's `ahead.rs` may have begun to compile a file already, and skips those that are named here.
+// The shell's `ahead.rs` may have begun to compile a file already, and skips those that are named here.
 const compiling = globalThis.compiledAhead ??= new Map()
-globalThis.compileFile = (name) => {
+const compileFile = (name) => {
   const ahead = compiling.get(name)
   compiling.set(name, null)
   return ahead ?? WebAssembly.compileStreaming(fetch(`./${name}`))
 }
 // compiled before the code that takes it is there
-const wasm = globalThis.compileFile('sendoff-ui_bg.wasm')
+const wasm = compileFile('sendoff-ui_bg.wasm')
+
+// For `__wasm_split.js`. A file is instantiated once, because that sets its variables. One that failed is tried again.
+const loading = new Map()
+const loadFile = (name, exports) => {
+  if (!loading.has(name)) {
+    const loaded = compileFile(name).then((module) => WebAssembly.instantiate(module, { __wasm_split: exports }))
+    loaded.catch(() => loading.delete(name))
+    loading.set(name, loaded)
+  }
+  return loading.get(name)
+}
+globalThis.loadGroup = async (names, exports, callback, data) => {
+  const results = await Promise.allSettled(names.map((name) => loadFile(name, exports)))
+  const failed = results.find(({ status }) => status === 'rejected')
+  if (failed) console.error(failed.reason)
+  exports.__indirect_function_table.get(callback)(data, !failed)
+}
 
 // For `ui/state/src/i18n/load.rs`. The language that was used last is fetched while the code compiles.
 const texts = new Map()

@@ -35,6 +35,7 @@ mod test;
 mod texts;
 mod tidy;
 mod ui;
+mod wasm_merge;
 mod wasm_names;
 mod windows;
 

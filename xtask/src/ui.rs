@@ -9,7 +9,7 @@ use crate::prerequisites::rust_target;
 use crate::process::{beside, cargo, cargo_target, note, root, step, target};
 use crate::texts;
 use anyhow::{Context, Result, anyhow, bail, ensure};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -24,9 +24,16 @@ const FIRST_FILE: &str = "sendoff-ui_bg.wasm";
 const LOADER: &str = "__wasm_split.js";
 /// Names the WASM files of the first screen, for the shell's `ahead.rs`.
 const AT_START: &str = "at-start.txt";
+const TODAY: &str = "today";
+const SMALL_PARTS: &str = "chunk_small.wasm";
+/// In bytes. Requesting and instantiating such a file costs more than its code does.
+const SMALL_PART_MAX: u64 = 32 * 1024;
 const BOOT: &str = include_str!("boot.js");
 /// As deep as the files that it is made of: what they name is found from it too.
 const SHEET: &str = "styles/all.css";
+
+/// The WASM files that each group of `ui/src/parts.rs` needs.
+type Groups = BTreeMap<String, BTreeSet<String>>;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Profile {
@@ -219,11 +226,16 @@ fn split_and_bind(wasm: &Path, out: &Path, profile: Profile) -> Result<()> {
     let split = wasm_split_cli_support::transform(options)
         .map_err(|error| anyhow!("{error:#}"))
         .with_context(|| format!("could not split {}", wasm.display()))?;
-    let loader = parts.join(LOADER);
-    fs::write(&loader, compiling_through_boot(&fs::read_to_string(&loader)?)?)?;
-    let today = split.prefetch_map.get("today").context("the interface has no group for Today")?;
-    let at_start = std::iter::once(FIRST_FILE.to_owned()).chain(today.iter().map(|stem| format!("{stem}.wasm")));
+    let mut groups = Groups::new();
+    for (group, stems) in split.prefetch_map {
+        groups.insert(group, stems.iter().map(|stem| format!("{stem}.wasm")).collect());
+    }
+    let today = groups.remove(TODAY).context("the interface has no group for Today")?;
+    merge_small_parts(&parts, &mut groups, &today)?;
+    let at_start = std::iter::once(FIRST_FILE).chain(today.iter().map(String::as_str));
     fs::write(parts.join(AT_START), at_start.collect::<Vec<_>>().join("\n"))?;
+    groups.insert(TODAY.to_owned(), today);
+    fs::write(parts.join(LOADER), loader(&groups))?;
     step("interface: JavaScript bindings");
     // function names would add more than half to what each start of the window loads
     let strip = profile != Profile::Dev;
@@ -256,17 +268,36 @@ fn split_and_bind(wasm: &Path, out: &Path, profile: Profile) -> Result<()> {
     fs::write(&stamp_file, stamp).with_context(|| format!("could not write {}", stamp_file.display()))
 }
 
-/// Has the loader get its modules from `boot.js`, which knows those that the shell has handed over.
-fn compiling_through_boot(loader: &str) -> Result<String> {
-    const CHANGES: [(&str, &str); 3] = [
-        ("fetch(new URL(\"./", "globalThis.compileFile(\""),
-        (".wasm\", import.meta.url))", ".wasm\")"),
-        ("instantiateStreaming(src,", "instantiate(await src,"),
-    ];
-    CHANGES.into_iter().try_fold(loader.to_owned(), |loader, (old, new)| {
-        ensure!(loader.contains(old), "{LOADER} no longer contains {old}");
-        Ok(loader.replace(old, new))
-    })
+/// The splitter makes a file for each combination of groups that share any code, and most of them are tiny. Those become one
+/// file, which every group but Today's needs.
+fn merge_small_parts(folder: &Path, groups: &mut Groups, today: &BTreeSet<String>) -> Result<()> {
+    let later: BTreeSet<&String> = groups.values().flatten().filter(|name| !today.contains(*name)).collect();
+    let mut small = Vec::new();
+    for name in later {
+        let path = folder.join(name);
+        if fs::metadata(&path)?.len() <= SMALL_PART_MAX {
+            small.push(fs::read(&path)?);
+            fs::remove_file(&path)?;
+        }
+    }
+    fs::write(folder.join(SMALL_PARTS), crate::wasm_merge::merge(&small).context("could not merge the small parts")?)?;
+    for names in groups.values_mut() {
+        names.retain(|name| folder.join(name).exists());
+        names.insert(SMALL_PARTS.to_owned());
+    }
+    Ok(())
+}
+
+/// The functions that the first file imports, one for each group. `boot.js` does their work.
+fn loader(groups: &Groups) -> String {
+    let mut lines = vec![format!("import {{ initSync }} from './{PACKAGE}.js'")];
+    for (group, names) in groups {
+        let names = serde_json::json!(names);
+        lines.push(format!(
+            "export const __wasm_split_load_{group} = (...done) => loadGroup({names}, initSync(), ...done)"
+        ));
+    }
+    lines.join("\n")
 }
 
 fn stamp(wasm: &Path, profile: Profile) -> Result<String> {
