@@ -187,6 +187,8 @@ impl Dom {
             "td" | "th" => &["td", "th", "p"],
             "tr" => &["td", "th", "tr", "p"],
             "a" => &["a"],
+            "option" => &["option"],
+            "optgroup" => &["option", "optgroup"],
             "h1" | "h2" | "h3" | "h4" | "h5" | "h6" => &["p", "h1", "h2", "h3", "h4", "h5", "h6"],
             "p" | "div" | "ul" | "ol" | "dl" | "table" | "section" | "article" | "aside" | "header" | "footer"
             | "main" | "nav" | "form" | "figure" | "blockquote" | "details" | "address" | "hr" => &["p"],

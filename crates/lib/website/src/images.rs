@@ -89,7 +89,7 @@ pub fn photos(pages: &[Page], style_sheets: &[(Url, String)]) -> Vec<Image> {
     }
     // of a photo's places, the one that says most about it is kept
     all.sort_by_key(|image| (image.context.is_empty(), image.alt.is_empty()));
-    let mut seen: HashSet<Url> = pages.iter().flat_map(|page| &page.logos).map(key).collect();
+    let mut seen: HashSet<Url> = pages.iter().flat_map(|page| &page.logos).map(|logo| key(&logo.url)).collect();
     seen.extend(credits::of_others(pages).into_iter().map(|url| key(&url)));
     all.retain(|image| seen.insert(key(&image.url)));
     let mut spare: Vec<Image> = pages.iter().filter_map(|page| page.preview.clone()).collect();

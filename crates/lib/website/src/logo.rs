@@ -5,6 +5,7 @@ use url::Url;
 use crate::dom::{BODY, Dom, Node};
 use crate::images::{self, says_logo};
 use crate::links::{self, resolve};
+use crate::picture::Picture;
 use crate::structured::Business;
 use crate::{Manifest, Page, clutter, svg, words};
 
@@ -18,22 +19,40 @@ const OPENING_LETTERS: usize = 500;
 /// The score of an image of which nothing is known but that it comes first in the header.
 const GUESS: u8 = 1;
 
-/// The most likely first. A logo that is drawn in the page has a `data:` URL, which [`svg::embedded`] reads.
-pub fn candidates(home: &Page, business: &Business, manifest: &Manifest) -> Vec<Url> {
-    let declared = resolve(&business.logo, Some(&home.url));
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Candidate {
+    /// A logo that is drawn in the page has a `data:` URL, which [`svg::embedded`] reads.
+    pub url: Url,
+    /// The site calls it its logo or its icon. Otherwise, only its place suggests it.
+    is_declared: bool,
+}
+
+impl Candidate {
+    /// Whether its file will do as the logo.
+    pub fn accepts(&self, picture: &Picture) -> bool {
+        picture.is_logo() && (self.is_declared || picture.has_plain_background())
+    }
+}
+
+/// The most likely first.
+pub fn candidates(home: &Page, business: &Business, manifest: &Manifest) -> Vec<Candidate> {
+    let declare = |url: Url| Candidate { url, is_declared: true };
+    let declared = resolve(&business.logo, Some(&home.url)).map(declare);
     let (first, others) = home.logos.split_at_checked(1).unwrap_or_default();
-    let icons = manifest.icons.first().into_iter().chain(&home.icons);
-    let mut logos: Vec<Url> = Vec::new();
-    for url in first.iter().chain(&declared).chain(others).chain(icons) {
-        if logos.len() < CANDIDATES_MAX && !logos.contains(url) && links::extension(url) != "ico" {
-            logos.push(url.clone());
+    let icons = manifest.icons.first().into_iter().chain(&home.icons).cloned().map(declare);
+    let mut logos: Vec<Candidate> = Vec::new();
+    for logo in first.iter().chain(&declared).chain(others).cloned().chain(icons) {
+        if let Some(known) = logos.iter_mut().find(|known| known.url == logo.url) {
+            known.is_declared |= logo.is_declared;
+        } else if logos.len() < CANDIDATES_MAX && links::extension(&logo.url) != "ico" {
+            logos.push(logo);
         }
     }
     logos
 }
 
 /// The images that are called a logo or lead to the home page, the most likely first.
-pub(crate) fn read(dom: &Dom, base: &Url) -> Vec<Url> {
+pub(crate) fn read(dom: &Dom, base: &Url) -> Vec<Candidate> {
     let is_image = |node: &Node| match node.name.as_str() {
         "svg" => !node.parent.is_some_and(|at| dom.node(at).unseen) && node.style.get("display") != "none",
         "img" => true,
@@ -46,18 +65,26 @@ pub(crate) fn read(dom: &Dom, base: &Url) -> Vec<Url> {
             "img" => images::source(dom, at, base),
             _ => images::background(node, base),
         };
-        found.extend(score(dom, at, url.as_ref(), base, place).map(|score| (score, at, url)));
+        found.extend(
+            score(dom, at, url.as_ref(), base, place).map(|(score, is_declared)| (score, at, url, is_declared)),
+        );
         place += usize::from(node.name != "svg");
     }
     found.sort_by_key(|(score, ..)| std::cmp::Reverse(*score));
     // the header's first image is only a guess
     let best = found.first().map_or(0, |(score, ..)| *score);
     found.retain(|(score, ..)| *score == best || *score != GUESS);
-    found.into_iter().take(LOGOS_MAX).filter_map(|(_, at, url)| url.or_else(|| svg::data_url(dom, at))).collect()
+    found
+        .into_iter()
+        .take(LOGOS_MAX)
+        .filter_map(|(_, at, url, is_declared)| {
+            Some(Candidate { url: url.or_else(|| svg::data_url(dom, at))?, is_declared })
+        })
+        .collect()
 }
 
-/// `place` counts the image files before it.
-fn score(dom: &Dom, at: usize, url: Option<&Url>, base: &Url, place: usize) -> Option<u8> {
+/// Also whether the page calls it a logo. `place` counts the image files before it.
+fn score(dom: &Dom, at: usize, url: Option<&Url>, base: &Url, place: usize) -> Option<(u8, bool)> {
     let node = dom.node(at);
     let around =
         || dom.ancestors(at).take(5).filter(|(at, node)| *at > BODY && node.letters < 100).map(|(_, node)| node);
@@ -66,7 +93,9 @@ fn score(dom: &Dom, at: usize, url: Option<&Url>, base: &Url, place: usize) -> O
     let in_header = dom.ancestors(at).any(|(at, node)| is_header(at, node));
     let is_in_named = around().any(|node| says_logo(&node.labels) || (in_header && node.is_called("brand branding")));
     let link = around().chain([node]).find(|node| node.name == "a");
-    let leads_home = link.is_some_and(|link| leads_home(link, base));
+    // in the content, a link without a target is a template's placeholder
+    let is_placeholder = |link: &Node| !in_header && !is_named && ["", "#"].contains(&link.get("href"));
+    let leads_home = link.is_some_and(|link| leads_home(link, base) && !is_placeholder(link));
     let any_link = dom.upwards(at).map(|(_, node)| node).find(|node| node.name == "a");
     let leads_away =
         any_link.and_then(|link| base.join(link.get("href")).ok()).is_some_and(|url| !links::is_same_site(&url, base));
@@ -102,7 +131,8 @@ fn score(dom: &Dom, at: usize, url: Option<&Url>, base: &Url, place: usize) -> O
     ];
     let is_drawing = url.is_some_and(|url| ["png", "svg"].contains(&links::extension(url).as_str()));
     let guess = (place == 0 && in_header && is_drawing && link.is_none()).then_some(GUESS);
-    is_likely.then(|| points.into_iter().filter(|(holds, _)| *holds).map(|(_, points)| points).sum()).or(guess)
+    let score = is_likely.then(|| points.into_iter().filter(|(holds, _)| *holds).map(|(_, points)| points).sum());
+    Some((score.or(guess)?, is_named || is_in_named))
 }
 
 pub(crate) fn is_header(at: usize, node: &Node) -> bool {

@@ -66,7 +66,7 @@ pub struct Page {
     pub(crate) photos: Vec<Image>,
     /// What it offers for the previews of links, which is often a banner with text.
     pub(crate) preview: Option<Image>,
-    pub(crate) logos: Vec<Url>,
+    pub(crate) logos: Vec<logo::Candidate>,
     /// The largest first.
     pub(crate) icons: Vec<Url>,
 }
@@ -111,9 +111,10 @@ impl Page {
         let fonts = Fonts::read(&dom);
         let typeface = Typeface::read(&dom);
         let cart_buttons = CartButtons::read(&dom);
+        let price_lists = text::price_lists(&dom);
         clutter::hide_furniture(&mut dom);
         let (lines, margins) = (text::read(&dom), clutter::margins(&dom));
-        let sections = text::sections(&dom, &lines);
+        let sections = [text::sections(&dom, &lines), price_lists].concat();
         let text = text::joined(&sections);
         let photos = images::read(&dom, &lines, &margins, &base, url);
         let shared = resolve(&meta(&dom, &["og:image"]), Some(&base)).filter(|url| !images::is_decoration(url, ""));

@@ -15,6 +15,8 @@ const FLAT_COLOURS: usize = 4;
 const FLAT_PERCENT: usize = 88;
 /// How far a channel of a flat colour may vary in a compressed file.
 const FLAT_RANGE: u8 = 8;
+/// The least percentage of a logo that is transparent or has the colour of its background.
+const BACKGROUND_PERCENT: usize = 25;
 
 #[derive(Debug, Clone)]
 pub struct Picture {
@@ -64,8 +66,16 @@ impl Picture {
         rest.len() * 100 <= self.samples.len() * (100 - FLAT_PERCENT) && rest.len() * 4 <= foreground * 3
     }
 
+    /// A mark stands on a plain or transparent background, while a photo of a scene fills its frame.
+    pub(crate) fn has_plain_background(&self) -> bool {
+        let opaque = self.samples.iter().filter(|[.., alpha]| *alpha >= 128);
+        let mut rest: Vec<Rgb> = opaque.map(|[red, green, blue, _]| [*red, *green, *blue]).collect();
+        remove_commonest(&mut rest);
+        rest.len() * 100 <= self.samples.len() * (100 - BACKGROUND_PERCENT)
+    }
+
     /// Large enough for a card, and visible on white.
-    pub fn is_logo(&self) -> bool {
+    pub(crate) fn is_logo(&self) -> bool {
         let is_visible = |[red, green, blue, alpha]: &[u8; 4]| *alpha >= 128 && *red.min(green).min(blue) < 225;
         self.width.max(self.height) >= 96 && self.width.min(self.height) >= 24 && self.samples.iter().any(is_visible)
     }

@@ -7,6 +7,7 @@
 mod boxes;
 mod items;
 mod lines;
+mod options;
 mod quotes;
 mod sections;
 mod tidy;
@@ -15,6 +16,7 @@ mod values;
 use std::ops::Range;
 
 pub(crate) use self::lines::shown;
+pub(crate) use self::options::price_lists;
 pub(crate) use self::quotes::is_marked_as_quote;
 pub(crate) use self::sections::{Section, drop_repeats, joined, sections};
 pub(crate) use self::tidy::is_notice;

@@ -19,6 +19,10 @@ pub(crate) struct Section {
 }
 
 impl Section {
+    pub(super) fn without_heading(lines: Vec<String>) -> Self {
+        Self { heading: String::new(), lines }
+    }
+
     fn has_value(&self) -> bool {
         self.lines.iter().any(|line| has_value(line))
     }

@@ -20,7 +20,8 @@ const HTML: &str = "<div>¦</div>¦<p>¦<h2>¦</h3>¦<a href='¦<img src='¦' sr
     <td>¦<form>¦<figure>¦<script>¦</script>¦javascript:x¦file:///x¦//a:b@x/¦/menu.pdf¦a.jpg 2x,¦logo.png¦Rye bread ¦\u{202e}¦&#0;¦ä | ¦\
     <blockquote>¦<div class=testimonial>¦“¦” – ¦★★★★★¦£4¦02¦<br>¦<b>¦…¦(click)¦<footer>¦<svg class=logo>¦<noscript>¦<p hidden>¦\
     © 2027 ¦«¦»¦@¦<p data-x='¦-9x9.jpg?w=9¦<div class=notice>¦<b class=sold-out>¦<button>Sold out¦<article>¦\
-    <time pubdate datetime='¦2021-05-04¦/2021/05/ä¦:¦/:/rs=w:9¦/media/a/v1/crop/w_0,h_65535/¦<p>£4<p>£5¦<p>Rye<p>Oats<p>Bran¦1/9";
+    <time pubdate datetime='¦2021-05-04¦/2021/05/ä¦:¦/:/rs=w:9¦/media/a/v1/crop/w_0,h_65535/¦<p>£4<p>£5¦<p>Rye<p>Oats<p>Bran¦1/9¦\
+    <select><option>Rye - £4¦<option>Oats ¦<optgroup label=";
 
 const CSS: &str = "p{color:¦a{background:¦--brand:¦var(--brand)¦var(¦#¦a3¦f¦rgb(¦oklch(¦9,¦50% ¦1e99¦)¦;¦{¦}¦.a¦ > ¦:not(¦[¦]¦\\¦\
     /*¦@media (min-width:¦@import ¦url(¦\"¦ä¦!important¦::before¦h1{font:¦letter-spacing:";
@@ -85,7 +86,7 @@ proptest! {
         let photos = images::photos(&pages, &[]).into_iter().map(|photo| photo.url);
         let linked = links::worth_reading(&pages, &[]).into_iter().map(|link| link.url);
         let photos = photos.flat_map(|url| looks::original(&url).into_iter().chain([url]));
-        for url in photos.chain(linked).chain(logo::candidates(&pages[0], &business, &Manifest::default())) {
+        for url in photos.chain(linked).chain(logo::candidates(&pages[0], &business, &Manifest::default()).into_iter().map(|logo| logo.url)) {
             prop_assert!((url.scheme().starts_with("http") || svg::embedded(url.as_str()).is_some()) && url.username().is_empty(), "{}", url);
         }
     }

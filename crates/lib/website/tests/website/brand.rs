@@ -108,7 +108,7 @@ fn a_logo_that_is_drawn_in_the_page_has_the_pages_colour() {
         <a href=/><svg viewBox='0 0 9 9' fill=currentColor><path d='M0 0h9v9z'/></svg></a></header>";
     let logos = logo::candidates(&page("/", html), &Business::default(), &Manifest::default());
     assert_eq!(logos.len(), 1);
-    let file = svg::embedded(logos.first().unwrap().as_str()).unwrap();
+    let file = svg::embedded(logos.first().unwrap().url.as_str()).unwrap();
     assert_eq!(colour_of(&file), "#aa3333");
 }
 

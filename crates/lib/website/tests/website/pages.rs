@@ -162,7 +162,10 @@ fn the_logo_comes_before_icons_and_partners_are_left_out() {
         <header><img src="/tick.png"></header><div class="header-title-logo"><a href="/"><img src="/mark.png"></a></div>
         <a href="https://guide.example/"><img src="/guide-logo.png"></a>"#;
     let logos = logo::candidates(&page("/", html), &Business::default(), &Manifest::default());
-    assert_eq!(logos, ["/mark.png", "/180.png", "/32.png"].map(url));
+    assert_eq!(
+        logos.into_iter().map(|logo| logo.url).collect::<Vec<_>>(),
+        ["/mark.png", "/180.png", "/32.png"].map(url)
+    );
 }
 
 #[test]

@@ -4,7 +4,8 @@ use std::io::Cursor;
 
 use image::{ImageFormat, Rgb, RgbImage, imageops};
 use website::picture::Picture;
-use website::{images, looks};
+use website::structured::Business;
+use website::{Manifest, images, logo, looks};
 
 use crate::{page, url};
 
@@ -103,5 +104,40 @@ fn a_photo_that_is_credited_to_somebody_else_is_left_out_wherever_it_is_shown() 
     ] {
         let photos = images::photos(&[page("/", home), page("/bread", html)], &[]);
         assert_eq!(photos.iter().any(|photo| photo.url == url("/a.jpg")), is_kept, "{html}");
+    }
+}
+
+#[test]
+fn a_photo_behind_a_link_without_a_target_is_a_photo_and_no_logo() {
+    for target in ["", "#"] {
+        let link = format!("<a href='{target}'><img src=room.jpg></a>");
+        let home = [page("/", &format!("<h1>The Mill</h1><p>We mill rye.</p>{link}"))];
+        assert_eq!(logo::candidates(&home[0], &Business::default(), &Manifest::default()), []);
+        assert_eq!(images::photos(&home, &[]).len(), 1);
+        let home = page("/", &format!("<header>{link}</header>"));
+        assert_eq!(logo::candidates(&home, &Business::default(), &Manifest::default()).len(), 1);
+    }
+}
+
+#[test]
+fn an_image_that_fills_its_frame_is_the_logo_only_if_the_site_says_so() {
+    let scene = RgbImage::from_fn(600, 400, |x, y| waves(x, y, 0.0));
+    let is_mark = |x: u32, y: u32| (100..500).contains(&x) && (60..340).contains(&y);
+    let mark = RgbImage::from_fn(600, 400, |x, y| if is_mark(x, y) { waves(x, y, 0.0) } else { Rgb([255; 3]) });
+    let pictures = [scene, mark].map(|image| {
+        let mut file = Cursor::new(Vec::new());
+        image.write_to(&mut file, ImageFormat::Jpeg).unwrap();
+        Picture::new(file.get_ref(), 600, 400).unwrap()
+    });
+    for (html, declared, expected) in [
+        ("<a href=/><img src=a.jpg></a>", "", [false, true]),
+        ("<header><a href=/><img src=a.jpg></a></header>", "", [false, true]),
+        ("<a href=/><img src=a.jpg></a>", "/a.jpg", [true, true]),
+        ("<img src=a.jpg alt='Our logo'>", "", [true, true]),
+        ("<div class=logo><img src=a.jpg></div>", "", [true, true]),
+    ] {
+        let business = Business::read(&[serde_json::json!({ "@type": "Store", "name": "Mill", "logo": declared })]);
+        let logos = logo::candidates(&page("/", html), &business, &Manifest::default());
+        assert_eq!(pictures.each_ref().map(|picture| logos[0].accepts(picture)), expected, "{html}");
     }
 }

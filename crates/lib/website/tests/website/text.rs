@@ -265,3 +265,46 @@ fn hours_that_a_footer_marks_up_as_headings_are_read() {
     assert!(home.text.ends_with("# Hours:\nMonday-Friday 9am-5pm\nSaturday-Sunday 10am-2pm"), "{}", home.text);
     assert!(home.has_text() && home.text.contains("12 Weir Lane"), "{}", home.text);
 }
+
+/// A booking form with a list of these options, which `¦` separates.
+fn booking(options: &str) -> String {
+    let options = options.replace('¦', "<option>");
+    format!("<section>{RYE}</section><form><select><option>Choose…<option>{options}</select><input type=email></form>")
+}
+
+#[test]
+fn options_that_name_things_with_prices_are_a_price_list() {
+    for (options, rows) in [
+        ("Tour - $30</option>¦Tour for two - $45</option>¦Other", "Tour | $30\nTour for two | $45"),
+        ("Tour ($30)¦Baking class: from $45.50 (2 hours)", "Tour | $30\nBaking class | 2 hours | from $45.50"),
+        ("Führung – 12,50 €¦Backkurs – 120 EUR", "Führung | 12,50 €\nBackkurs | 120 EUR"),
+        ("Tour £8¦Tasting £8¦Baking class £40", "Tour | £8\nTasting | £8\nBaking class | £40"),
+        ("$8 - Tour¦$9 - Tasting¦Gift card - $25¦Gift card - $50", "Tour | $8\nTasting | $9"),
+        (
+            "<optgroup label=Adults>¦Tour - $8<optgroup label=Children>¦Tour - $4<option disabled>Class - $9",
+            "Tour | Adults | $8\nTour | Children | $4",
+        ),
+    ] {
+        assert_eq!(text(&booking(options)), format!("{RYE_TEXT}\n---\n{rows}"), "{options}");
+    }
+}
+
+#[test]
+fn other_lists_of_options_are_left_out() {
+    for options in [
+        "France¦Spain (+34)¦United States - USD $¦Canada (CAD $)",
+        "Monday - 10.30¦Tuesday - 11.30¦Friday - 9:00",
+        "1¦2¦3 sacks¦Family - 4",
+        "Under $500¦$500 - $1000¦$1000 to $5000¦Over $5000¦Not sure",
+        "Small (under $500)¦Medium ($500 - $1000)¦Large ($1000-$5000)¦Huge (over $5000)",
+        "Moins de 500 €¦De 500 à 1000 €¦De 1000 - 2000 €¦De 2000 - 3000 €¦Plus de 3000 €",
+        "$25¦$50¦$100",
+        "Gift card - $25¦Gift card - $50¦$75 gift card¦$100 gift card",
+        "Gift wrap (+$2)¦Ribbon (+$1)¦Card + $1¦Box + $3¦Bag + $2",
+    ] {
+        assert_eq!(text(&booking(options)), RYE_TEXT, "{options}");
+    }
+    for form in ["<form hidden>", "<form action=/cart/add>"] {
+        assert_eq!(text(&booking("Small - $4¦Large - $6").replace("<form>", form)), RYE_TEXT, "{form}");
+    }
+}

@@ -10,6 +10,7 @@ use engine_media::images::{self, Taken};
 use futures::FutureExt as _;
 use url::Url;
 use website::images::Image;
+use website::logo::Candidate;
 use website::picture::Picture;
 use website::svg;
 
@@ -79,10 +80,10 @@ async fn look_at(call: &Call, url: Url, file: File) -> Option<Seen> {
     blocking(seen).await.ok()?
 }
 
-pub(super) async fn logo(call: &Call, reader: &Reader<'_>, candidates: Vec<Url>) -> Option<Seen> {
-    for url in candidates {
-        let seen = load(call, reader, &url).await.ok().flatten();
-        if let Some(seen) = seen.filter(|seen| seen.fits_brand && seen.picture.is_logo()) {
+pub(super) async fn logo(call: &Call, reader: &Reader<'_>, candidates: Vec<Candidate>) -> Option<Seen> {
+    for candidate in candidates {
+        let seen = load(call, reader, &candidate.url).await.ok().flatten();
+        if let Some(seen) = seen.filter(|seen| seen.fits_brand && candidate.accepts(&seen.picture)) {
             return Some(seen);
         }
     }

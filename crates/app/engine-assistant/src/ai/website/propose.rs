@@ -162,7 +162,7 @@ pub(super) async fn from_site<'a>(
 }
 
 /// All that needs no further request, and the images that may be the logo.
-fn describe(site: &Site, today: Date) -> Result<(Found, Vec<Url>), WebsiteProblem> {
+fn describe(site: &Site, today: Date) -> Result<(Found, Vec<logo::Candidate>), WebsiteProblem> {
     let home = site.pages.first().ok_or(WebsiteProblem::Empty)?;
     let blocks: Vec<_> = site.pages.iter().flat_map(|page| &page.json_ld).cloned().collect();
     let business = Business::read(&blocks);
