@@ -37,7 +37,7 @@ you-post-all =
     }
 needs-fix = { $day } braucht eine Korrektur
 awaits-change = { $day } wartet auf eine Änderung
-awaits-client = { $day } wartet auf den Kunden
+send-again = { $day } prüfen und erneut senden
 need-fixes =
     { $count ->
         [one] { $count } Beitrag braucht eine Korrektur

@@ -50,7 +50,7 @@ needs-fix = { $day } needs a fix
 # $day (String)
 awaits-change = { $day } waits for a change
 # $day (String)
-awaits-client = { $day } waits for the client
+send-again = Check { $day } and send it again
 # $count (Number)
 need-fixes =
     { $count ->

@@ -36,7 +36,7 @@ you-post-all =
     }
 needs-fix = Hay que corregir: { $day }
 awaits-change = Espera un cambio: { $day }
-awaits-client = Espera al cliente: { $day }
+send-again = Hay que revisar y reenviar: { $day }
 need-fixes =
     { $count ->
         [one] Hay que corregir { $count } publicación

@@ -35,7 +35,7 @@ you-post-all =
     }
 needs-fix = À corriger : { $day }
 awaits-change = Modification attendue : { $day }
-awaits-client = En attente du client : { $day }
+send-again = À vérifier et à renvoyer : { $day }
 need-fixes =
     { $count ->
         [one] { $count } post à corriger

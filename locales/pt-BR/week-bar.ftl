@@ -36,7 +36,7 @@ you-post-all =
     }
 needs-fix = Falta corrigir: { $day }
 awaits-change = Aguarda uma alteração: { $day }
-awaits-client = Aguarda o cliente: { $day }
+send-again = Falta revisar e reenviar: { $day }
 need-fixes =
     { $count ->
         [one] Falta corrigir { $count } post

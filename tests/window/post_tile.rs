@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use testkit::window::{Window, key};
 use testkit::{until, until_is};
 
-use crate::desk::{Desk, PATIENCE, by_id, inspect};
+use crate::desk::{Desk, PATIENCE, by_id, inspect, open_task};
 use crate::looks::plan_two_drafts;
 use crate::week_plan::{drafts, focus_matches, shows};
 
@@ -71,6 +71,9 @@ fn a_rejected_draft_that_was_changed_is_sent_again_from_its_tile() {
     let request = json!({ "persona": first(window, "persona"), "posts": [first(window, "post")] });
     let review = window.call("export_review", &request)["review"].take();
     window.call("import_review", &json!({ "review": review, "changes_requested": [1] }));
+    window.show("#/", ".today");
+    open_task(window, ".client-task");
+    window.find("//a[contains(@class, 'client-edit')][.='Edit post'][contains(@href, '/compose/')]");
     window.show("#/calendar/plan", ".planned-client");
     window.see("waits for a change");
     shows(window, ".client-send-again", 0);
@@ -79,7 +82,7 @@ fn a_rejected_draft_that_was_changed_is_sent_again_from_its_tile() {
     window.press(&["e"]);
     window.find("//article//textarea").rewrite("The rye is back.");
     window.press(&[key::ESCAPE]);
-    window.see("waits for the client");
+    window.see("and send it again");
     inspect(window, "tile-send-again");
     window.find("//button[contains(@class, 'client-send-again')]").click();
     shows(window, ".client-posts label:has(.changes_requested) input:checked", 1);

@@ -120,7 +120,9 @@ fn a_week_is_planned_reviewed_by_keyboard_and_scheduled() {
     by_id(window, "review-plan").click();
     shows(window, ".planned-post", 7);
     window.find("//*[@id='plan-schedule-all'][contains(., 'Schedule 6 posts')]");
-    window.find("//*[@id='plan-held'][contains(., 'needs a fix')]").click();
+    let held = window.find("//*[@id='plan-held'][contains(., 'needs a fix')]");
+    assert!(held.read().contains(|letter: char| letter.is_ascii_digit()), "it names the date");
+    held.click();
     is_focused(window, &planned[2]);
     window.press(&[key::CONTROL, key::ENTER]);
     window.find("//*[@id='plan-outcome'][contains(., 'Scheduled 6 posts.')]");

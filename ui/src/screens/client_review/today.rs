@@ -104,7 +104,12 @@ fn row(one: &ClientStanding, texts: &'static Texts) -> Html {
             </div>
             { explanation(one, texts) }
             { consequence(one, texts) }
-            if is_rejected(one) { <Lift {post} /> }
+            if is_rejected(one) {
+                <div class="row wrap">
+                    <To route={Route::Post { post }} class="btn go client-edit">{ texts.facts.edit_post() }</To>
+                    <Lift {post} />
+                </div>
+            }
             if is_awaited(one) { <WithoutAnswer {post} /> }
         </div>
     }

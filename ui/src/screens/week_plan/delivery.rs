@@ -173,14 +173,14 @@ fn left_out(scheduling: &Scheduling, clients: &ClientMarks, texts: &'static Text
     let (to_keep, to_fix): (Vec<_>, Vec<_>) =
         others.into_iter().partition(|(_, held)| held.hold == Hold::StartingPoint);
     let button = |(index, (draft, held)): (usize, &(PlannedDraftView, HeldDraft))| {
-        let day = texts.time.weekday(clock.local(draft.at).date());
+        let day = texts.time.short_day(clock.local(draft.at).date(), clock.today());
         let (icon, words) = match held.hold {
-            Hold::Rendering => (Icon::Clock, texts.reels.waits(day)),
+            Hold::Rendering => (Icon::Clock, texts.reels.waits(&day)),
             Hold::StartingPoint => (Icon::Thumb, t.starting_points(to_keep.len())),
             _ if to_fix.len() > 1 => (Icon::Warning, t.need_fixes(to_fix.len())),
-            Hold::Client if clients.is_changed_since_rejection(draft.post) => (Icon::Warning, t.awaits_client(day)),
-            Hold::Client => (Icon::Warning, t.awaits_change(day)),
-            Hold::Warning | Hold::Rule => (Icon::Warning, t.needs_fix(day)),
+            Hold::Client if clients.is_changed_since_rejection(draft.post) => (Icon::Warning, t.send_again(&day)),
+            Hold::Client => (Icon::Warning, t.awaits_change(&day)),
+            Hold::Warning | Hold::Rule => (Icon::Warning, t.needs_fix(&day)),
         };
         let post = draft.post;
         html! {
@@ -198,7 +198,7 @@ fn not_ready(changing: &[PlannedDraftView], texts: &'static Texts, clock: &Clock
     let Some(first) = changing.first() else { return Html::default() };
     let post = first.post;
     let words = match changing.len() {
-        1 => t.not_ready(texts.time.weekday(clock.local(first.at).date())),
+        1 => t.not_ready(&texts.time.short_day(clock.local(first.at).date(), clock.today())),
         count => t.several_not_ready(count),
     };
     html! {
