@@ -165,7 +165,43 @@ fn a_new_owner_without_a_keyring_types_the_passphrase_once_to_restore() {
     by_id(&new, "welcome-restore").click();
     by_id(&new, "restore-passphrase").write(PASSPHRASE);
     by_id(&new, "restore-submit").click();
-    new.see("The latest is first");
+    new.see("Keep your logins safe");
+    by_id(&new, "restore-submit").click();
+    new.see_within("This workspace is a copy or was restored", 3 * PATIENCE);
+}
+
+#[test]
+#[ignore = "full suite"]
+fn a_restore_with_the_recovery_key_asks_for_a_new_passphrase_if_there_is_no_keyring() {
+    let Some(mut desk) = Desk::new() else { return };
+    let home = desk.own_home();
+    desk.without_keyring();
+    let old = desk.open_standard();
+    old.see("Welcome to Sendoff");
+    let protection = json!({ "protection": "passphrase", "passphrase": "a forgotten one" });
+    let key = old.call("create_vault", &json!({ "protection": protection }))["key"].take();
+    old.call("confirm_recovery_key", &json!({ "key": key }));
+    old.call("finish_welcome", &json!({}));
+    create_post(&old, "Rye is back", &[]);
+    until("the draft is backed up", 3 * PATIENCE, || {
+        old.call("get_backup_status", &json!({}))["tested_at"].is_string().then_some(())
+    });
+    old.kill();
+    std::fs::remove_dir_all(home.join(".local/share/sendoff")).unwrap();
+
+    let new = desk.open_standard();
+    new.see("This computer has a backup");
+    by_id(&new, "welcome-restore").click();
+    new.see("Sendoff found its backups");
+    by_id(&new, "restore-key").write(key.as_str().unwrap());
+    by_id(&new, "restore-submit").click();
+    new.see("Keep your logins safe");
+    by_id(&new, "restore-submit").click();
+    new.see("Choose a passphrase");
+    shows(&new, "dialog .notice.bad", 0);
+    for field in ["passphrase", "passphrase-again"] {
+        by_id(&new, field).write("nine loaves and a lamp");
+    }
     by_id(&new, "restore-submit").click();
     new.see_within("This workspace is a copy or was restored", 3 * PATIENCE);
 }

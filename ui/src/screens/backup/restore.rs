@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::location::{Location, LocationFields};
 use super::{DialogProps, Progress, error_notice};
 use crate::backend::{use_action, use_query};
-use crate::components::{Button, Dialog, Field, Look, Notice, Select, TextInput};
+use crate::components::{Button, Dialog, Field, Look, Notice, NoticeTone, Select, TextInput};
 use crate::frame::context::use_frame;
 use crate::platform;
 use crate::route::{Route, use_go};
@@ -36,10 +36,12 @@ pub fn RestoreDialog(props: &DialogProps) -> Html {
         });
     }
     let is_default = default_folder.is_some() && location.folder() == default_folder;
+    let lacks_keyring =
+        action.error().is_some_and(|error| matches!(error.code, Code::KeyringUnavailable | Code::KeyringDenied));
     {
         let choice = choice.setter();
-        use_effect_with(action.error().map(|error| error.code), move |code| {
-            if matches!(code, Some(Code::KeyringUnavailable | Code::KeyringDenied)) {
+        use_effect_with(lacks_keyring, move |lacks_keyring| {
+            if *lacks_keyring {
                 choice.set(Choice { by_passphrase: true, ..Choice::default() });
             }
         });
@@ -50,6 +52,12 @@ pub fn RestoreDialog(props: &DialogProps) -> Html {
     let selected = found.iter().find(|one| chosen.as_deref() == Some(one.snapshot.as_str())).or(found.first());
     let snapshot = selected.map(|one| one.snapshot.clone());
     let has_vault = selected.is_some_and(|one| !one.without_vault);
+    let needs_passphrase = has_vault && lacks_keyring;
+    use_effect_with(needs_passphrase, |needs_passphrase| {
+        if *needs_passphrase {
+            platform::focus_when_drawn("passphrase");
+        }
+    });
     let is_ready = match selected {
         Some(_) => !has_vault || choice.protection().is_some(),
         None => is_default || !key.trim().is_empty(),
@@ -125,6 +133,14 @@ pub fn RestoreDialog(props: &DialogProps) -> Html {
                     <Select id="restore-snapshot" {options} {value} onchange={chosen.setter().to_callback().reform(Some)} />
                 </Field>
                 if has_vault {
+                    <div class="stack">
+                        <p class="label">{ texts.vault.make_title() }</p>
+                        if needs_passphrase {
+                            <Notice tone={NoticeTone::Warn}>{ texts.vault.setup_text() }</Notice>
+                        } else {
+                            <p class="hint">{ texts.vault.make_text() }</p>
+                        }
+                    </div>
                     <Protect choice={(*choice).clone()} onchange={choice.setter().to_callback()} onenter={submit.clone()} disabled={busy} />
                 }
             } else {
@@ -139,7 +155,7 @@ pub fn RestoreDialog(props: &DialogProps) -> Html {
                 }
             }
             <Progress />
-            { error_notice(&action, texts) }
+            if !needs_passphrase { { error_notice(&action, texts) } }
         </Dialog>
     }
 }
