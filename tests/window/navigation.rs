@@ -67,7 +67,12 @@ fn a_client_is_set_up_on_one_page_and_the_palette_reaches_the_rest() {
     window.press(&["z"]);
     window.button("Ideas");
 
-    for (words, title) in [("campaigns", "Campaigns"), ("all posting times", "Posting times"), ("trash", "Trash")] {
+    for (words, title) in [
+        ("campaigns", "Campaigns"),
+        ("all posting times", "Posting times"),
+        ("trash", "Trash"),
+        ("holidays", "Holidays and events"),
+    ] {
         window.command(words);
         window.find(&format!("//dialog[@open][@aria-label='{title}']"));
         window.press(&[key::ESCAPE]);

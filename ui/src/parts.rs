@@ -64,6 +64,7 @@ pub enum Part {
     PhoneWeek(Option<(Date, Date)>, Callback<()>),
     PhoneUpload(Callback<()>),
     AddEnquiry(Callback<()>),
+    Dates(Callback<()>),
     /// Whether it opens at the choice of a location, and what closes it.
     Backups(bool, Callback<()>),
     Today(screens::today::Rest),
@@ -267,7 +268,9 @@ groups! {
         screens::inbox::SettingsDialog,
         screens::insights_files::ImportDialog,
         screens::insights_files::ReportDialog
-    ] {}
+    ] {
+        Part::Dates(onclose) => html! { <screens::dates::DatesDialog {onclose} /> },
+    }
     Editors in editors on compose with [
         screens::cards::CardDialog,
         screens::cards::FrameDialog,

@@ -4,13 +4,14 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use contract::Code;
+use contract::models::{GetAssistant, ModelPurpose};
 use contract::posts::Hit;
 use contract::semantic_search::FindPostsByMeaning;
 use gloo_timers::callback::Timeout;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-use crate::backend::call;
+use crate::backend::{call, use_query_if};
 use crate::i18n::use_texts;
 
 const DEBOUNCE_MS: u32 = 300;
@@ -22,7 +23,12 @@ pub fn use_related_posts(text: &str) -> (Vec<Hit>, Option<String>) {
     let t = use_texts().text_models;
     let found = use_state_eq(|| (Vec::new(), None));
     let show = found.setter();
-    use_effect_with(text.to_owned(), move |text| {
+    let is_long_enough = text.chars().count() >= CHARACTERS_MIN;
+    let assistant = use_query_if(is_long_enough.then_some(GetAssistant {})).data;
+    let has_model = assistant.is_some_and(|assistant| {
+        assistant.text_models.iter().any(|one| one.purpose == ModelPurpose::Embedding && one.model.installed)
+    });
+    use_effect_with((text.to_owned(), is_long_enough && has_model), move |(text, searches)| {
         show.set((Vec::new(), None));
         let request = FindPostsByMeaning { text: text.clone(), limit: None, quick: true };
         let is_current = Rc::new(Cell::new(true));
@@ -43,7 +49,7 @@ pub fn use_related_posts(text: &str) -> (Vec<Hit>, Option<String>) {
                 }
             }
         };
-        let timer = (text.chars().count() >= CHARACTERS_MIN).then(|| Timeout::new(DEBOUNCE_MS, || spawn_local(search)));
+        let timer = searches.then(|| Timeout::new(DEBOUNCE_MS, || spawn_local(search)));
         move || {
             is_current.set(false);
             drop(timer);
