@@ -211,9 +211,10 @@ fn figures(canvas: &mut Canvas<'_>, top: f32, figures: &[KeyFigure]) -> f32 {
         return top;
     }
     let colors = canvas.colors;
-    canvas.put(Item::Fill { area: canvas.band(top, FIGURES_HEIGHT), color: colors.pale });
     let columns = figures.len().clamp(3, 5);
     let step = canvas.width / columns as f32;
+    let change = Style { font: REGULAR, size: (step / 13.0).min(DETAIL.size), color: colors.deep };
+    let mut bottom = top + FIGURES_HEIGHT;
     for (column, figure) in (0_u8..5).zip(figures) {
         let mut x = MARGIN + f32::from(column) * step;
         let mut width = step - GAP;
@@ -225,9 +226,10 @@ fn figures(canvas: &mut Canvas<'_>, top: f32, figures: &[KeyFigure]) -> f32 {
         let value = Style { font: canvas.faces.heading, size: 33.0, color: colors.deep };
         canvas.shrunk(&figure.value, value, (x, top + 48.0), width);
         canvas.shrunk(&figure.label, Style { color: colors.deep, ..STRONG }, (x, top + 66.0), width);
-        canvas.shrunk(&figure.change, Style { color: colors.deep, ..DETAIL }, (x, top + 81.0), width);
+        bottom = bottom.max(canvas.text(&figure.change, change, (x, top + 71.0), width, 3) + 12.0);
     }
-    top + FIGURES_HEIGHT
+    canvas.behind(Item::Fill { area: canvas.band(top, bottom - top), color: colors.pale });
+    bottom
 }
 
 fn heading(canvas: &mut Canvas<'_>, top: f32, gallery: &Gallery) -> f32 {
@@ -344,5 +346,22 @@ impl Grid {
             below = y + self.row_height();
         }
         below
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_comparison_wraps_instead_of_shrinking() {
+        let mut fonts = crate::fonts().unwrap();
+        let faces = Faces { heading: BOLD, stress: BOLD };
+        let mut canvas = Canvas::new(&mut fonts, crate::Paper::A4, Colors::new(INK, &[]), faces);
+        let change = "338 on the same days before".to_owned();
+        let figure = KeyFigure { label: "Calls".to_owned(), value: "424".to_owned(), change, rose: None };
+        assert!(figures(&mut canvas, 0.0, &vec![figure; 5]) > FIGURES_HEIGHT);
+        let is_tiny = |item: &Item| matches!(item, Item::Text { line, .. } if line.style.size < 7.5);
+        assert!(!canvas.turn().iter().any(is_tiny));
     }
 }

@@ -109,6 +109,9 @@ pub fn ReportForm(props: &Props) -> Html {
     let languages: Vec<(AttrValue, AttrValue)> =
         Language::offered().map(|one| (one.code().into(), one.name().into())).collect();
     let language = language.unwrap_or(defaults.language);
+    // the field takes no empty value, and the defaults arrive later
+    let color = [&settings.color, &defaults.color].into_iter().find(|color| !color.is_empty());
+    let color = color.map_or("#000000", String::as_str).to_owned();
     html! {
         <>
             <div class="files-columns">
@@ -133,7 +136,7 @@ pub fn ReportForm(props: &Props) -> Html {
                     <div class="row files-look">
                         <Field id="report-color" label={t.color()}>
                             <input id="report-color" class="input files-color" type="color"
-                                value={if settings.color.is_empty() { defaults.color.clone() } else { settings.color.clone() }}
+                                value={color}
                                 onchange={change(props, |form, event: Event| form.settings.color = event.target_unchecked_into::<HtmlInputElement>().value())} />
                         </Field>
                         <Logo {persona} logo={settings.logo} brand={defaults.logo} onchange={change(props, |form, logo: Option<MediaId>| form.settings.logo = logo)} />
