@@ -148,5 +148,6 @@ fn what_matters_is_in_sight_in_a_large_and_a_small_window() {
     window.show("#/inbox", ".inbox-facts .inbox-tag");
     window.shot("inbox-900-french");
     holds(window, "all('.inbox-facts').every(row => row.scrollWidth <= row.clientWidth)");
+    holds(window, "all('.inbox-tags > span').every(tag => tag.scrollWidth <= tag.clientWidth + 1)");
     holds(window, "all('.side-scroll').every(side => side.scrollHeight == side.clientHeight)");
 }

@@ -133,14 +133,16 @@ fn Row(props: &RowProps) -> Html {
                     <bdi class="cut sm">{ t.excerpt(row) }</bdi>
                 </span>
                 <span class="row xs inbox-facts">
-                    if let Some(lead) = lead { <span class="inbox-tag inbox-lead">{ t.lead(lead) }</span> }
-                    { category(row.category, clock.texts) }
-                    <span class="cut inbox-kind"><span class="visually-hidden">{ row.network.name() }{ " " }</span>{ t.kind(row.kind) }</span>
-                    if props.with_state || row.state == State::Snoozed { <span class="cut">{ t.state_of(row, &clock) }</span> }
-                    if let Some((label, others)) = row.labels.split_first() {
-                        <bdi class="inbox-tag cut" title={row.labels.join(", ")}>{ label }</bdi>
-                        if !others.is_empty() { <span class="num" title={others.join(", ")}>{ format!("+{}", others.len()) }</span> }
-                    }
+                    <span class="row wrap grow inbox-tags">
+                        if let Some(lead) = lead { <span class="inbox-tag inbox-lead">{ t.lead(lead) }</span> }
+                        { category(row.category, clock.texts) }
+                        if props.with_state || row.state == State::Snoozed { <span class="cut">{ t.state_of(row, &clock) }</span> }
+                        if let Some((label, others)) = row.labels.split_first() {
+                            <bdi class="inbox-tag cut" title={row.labels.join(", ")}>{ label }</bdi>
+                            if !others.is_empty() { <span class="num" title={others.join(", ")}>{ format!("+{}", others.len()) }</span> }
+                        }
+                        <span class="cut"><span class="visually-hidden">{ row.network.name() }{ " " }</span>{ t.kind(row.kind) }</span>
+                    </span>
                     if let Some(assignee) = assignee {
                         <span class="inbox-assignee" role="img" aria-label={t.assigned_to(&assignee)} title={t.assigned_to(&assignee)}><Avatar name={assignee.clone()} /></span>
                     }
