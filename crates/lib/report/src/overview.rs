@@ -348,20 +348,3 @@ impl Grid {
         below
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_long_comparison_wraps_instead_of_shrinking() {
-        let mut fonts = crate::fonts().unwrap();
-        let faces = Faces { heading: BOLD, stress: BOLD };
-        let mut canvas = Canvas::new(&mut fonts, crate::Paper::A4, Colors::new(INK, &[]), faces);
-        let change = "338 on the same days before".to_owned();
-        let figure = KeyFigure { label: "Calls".to_owned(), value: "424".to_owned(), change, rose: None };
-        assert!(figures(&mut canvas, 0.0, &vec![figure; 5]) > FIGURES_HEIGHT);
-        let is_tiny = |item: &Item| matches!(item, Item::Text { line, .. } if line.style.size < 7.5);
-        assert!(!canvas.turn().iter().any(is_tiny));
-    }
-}

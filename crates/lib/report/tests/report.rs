@@ -82,6 +82,17 @@ fn an_overview_has_two_pages_and_nothing_below_their_footers() {
 }
 
 #[test]
+fn a_long_comparison_wraps_instead_of_shrinking() {
+    let change = "338 on the same days before".to_owned();
+    let figure = KeyFigure { label: "Calls".to_owned(), value: "424".to_owned(), change, rose: None };
+    let overview = Overview { figures: vec![figure; 5], ..Overview::default() };
+    let (pdf, _) = report::overview_pdf(&with_posts([]), &Theme::default(), &overview).unwrap();
+    let read = text_of(&pdf);
+    assert_eq!(read.matches("before").count(), 5, "{read}");
+    assert!(!read.lines().any(|line| line.contains("338") && line.contains("before")), "{read}");
+}
+
+#[test]
 fn a_character_without_a_font_is_reported() {
     assert_eq!(report::pdf(&with_posts(["\u{10FFF0}".to_owned()])).unwrap().missing, ['\u{10FFF0}']);
 }
