@@ -6,6 +6,7 @@
 mod calendar;
 mod closure;
 mod context;
+mod from_to;
 mod grammar;
 mod numbers;
 mod tokens;
@@ -19,6 +20,7 @@ use jiff::civil::{Date, Weekday};
 
 use self::calendar::{Calendar, SURELY_PAST_DAYS, add};
 use self::context::{Found, Role};
+pub use self::from_to::FromTo;
 use self::tokens::Sentence;
 
 /// A question offers at most so many choices.

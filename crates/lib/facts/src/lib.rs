@@ -25,3 +25,4 @@ pub use self::check::{Conflict, ConflictKind, uses};
 pub use self::index::{Index, Replaced, Replacement, Source};
 pub use self::passages::Passage;
 pub use self::replaced::replaced_values;
+pub use self::words::is_plain_verb;

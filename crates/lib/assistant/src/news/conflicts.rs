@@ -44,6 +44,16 @@ fn days_of(Period { from, until }: Period) -> BTreeSet<Date> {
     each_day(Days { from, until })
 }
 
+/// Whether the `hours` are those of the `named` day, although it reads as a deadline: "Come by Monday, we are open". The day then
+/// belongs to the words before it, and "open" follows with no day of its own. "Open until Monday" only gives an end.
+fn is_open_then(spoken: &Spoken<'_>, named: &Mention, hours: &Span) -> bool {
+    let sentence = spoken.sentence(&named.span);
+    let lead = spoken.slice(&(sentence.start..named.span.start));
+    lead.trim_end().ends_with(char::is_alphabetic)
+        && named.span.contains(&hours.start)
+        && spoken.mentions_in(sentence).count() == 1
+}
+
 impl Reading {
     /// Where it contradicts a text that is read on `day`, in order.
     pub fn conflicts(&self, text: &str, day: Date) -> Vec<Conflict> {
@@ -54,11 +64,12 @@ impl Reading {
         let spoken = Spoken::new(text, day);
         let mut found = self.on_cancelled_days(&spoken);
         let mut about_hours = Vec::new();
-        let all = self.index.check(text);
+        let mut all = self.index.check(text);
+        all.retain(|conflict| !self.changes.iter().any(|change| change.is_told_at(&spoken, &conflict.span)));
         for conflict in &all {
             // the index takes "closed on Thursday" for every Thursday
             if conflict.kind == ConflictKind::Opposite && self.item().kind == Kind::Closure {
-                about_hours.push(conflict.sentence.clone());
+                about_hours.push(conflict.span.clone());
             } else if !found.iter().any(|earlier| earlier.span.contains(&conflict.span.start)) {
                 found.extend(self.in_time(&spoken, conflict, &all));
             }
@@ -141,7 +152,7 @@ impl Reading {
         self.item().kind == Kind::Closure && told.days.iter().all(|day| self.item().is_closed_on(*day))
     }
 
-    /// The sentences that announce something for a closed day. `about_hours` are those that say when the business is open.
+    /// The sentences that announce something for a closed day. `about_hours` are the words that say when the business is open.
     fn on_closed_days(&self, spoken: &Spoken<'_>, about_hours: &[Span]) -> Vec<Conflict> {
         let item = self.item();
         let has_closed_days = !item.closed.is_empty() || !item.weekly.is_empty();
@@ -155,10 +166,14 @@ impl Reading {
         let conflict = |sentence: &Span| {
             let mut times = values.iter().filter(|found| found.value.kind() == meaning::Kind::Time);
             let time = times.find(|found| overlap(&found.span, sentence));
-            let gives_hours = about_hours.iter().any(|hours| hours.start == sentence.start);
+            let hours = about_hours.iter().find(|hours| sentence.contains(&hours.start));
+            let gives_hours = hours.is_some();
             let is_closed = |day: Date| item.is_closed_on(day);
             let is_closed_then = |named: &&Mention| match named.meaning {
                 Meaning::Habit => gives_hours && is_closed(spoken.day),
+                Meaning::Days(Period { from: None, until: Some(last) }) => {
+                    is_closed(last) && hours.is_some_and(|hours| is_open_then(spoken, named, hours))
+                }
                 Meaning::Days(period) if time.is_some() || gives_hours => days_of(period).into_iter().any(is_closed),
                 // something is left of "this week" unless all of it is closed
                 Meaning::Days(period) => {

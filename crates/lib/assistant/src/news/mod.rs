@@ -4,6 +4,7 @@
 
 mod by_rules;
 mod conflicts;
+mod price_change;
 mod spoken;
 
 use std::collections::BTreeSet;
@@ -23,6 +24,7 @@ use meaning::{Fact, Span};
 
 pub use self::by_rules::{of, pieces, read};
 pub use self::conflicts::Conflict;
+use self::price_change::PriceChange;
 use self::spoken::Spoken;
 use crate::items::is_usual_end;
 use crate::week::{Post, Source, Week};
@@ -64,7 +66,9 @@ pub struct Reading {
     mentions: Vec<days::Mention>,
     /// Its other values, such as prices.
     values: Vec<Fact>,
+    changes: Vec<PriceChange>,
     stems: BTreeSet<String>,
+    /// Of its words without the prices that it replaces.
     index: Index,
 }
 
@@ -76,12 +80,16 @@ impl Reading {
     /// With its name, "the lodge is closed" is known to be about all of Heron Lodge.
     pub fn of_business(news: News, business: &str) -> Self {
         let own = Spoken::new(&news.text, news.item.written);
+        let values = own.values();
+        let changes = PriceChange::all_in(&news, &own, &values);
+        let in_force = PriceChange::applied(&changes, &news.text);
         Self {
             business: business.to_owned(),
             mentions: own.days.mentions().to_vec(),
-            values: own.values(),
+            values,
+            changes,
             stems: stems(&news.text),
-            index: Index::new(&[facts::Source { text: &news.text, ..facts::Source::default() }]),
+            index: Index::new(&[facts::Source { text: &in_force, ..facts::Source::default() }]),
             news,
         }
     }
@@ -290,8 +298,13 @@ impl Reading {
             let subject = stems(spoken.slice(&spoken.sentence(span)));
             subject.is_empty() || !subject.is_disjoint(&self.stems)
         };
-        let is_own = wrong.values().iter().any(|found| self.has_value(found));
-        let brings_own = Spoken::new(right, day).values().iter().any(|found| self.has_value(found));
+        let brought = Spoken::new(right, day).values();
+        let is_replaced = |found: &Fact| {
+            let mut changes = self.changes.iter().filter(|change| found.value.is_same_price(&change.old));
+            changes.any(|change| brought.iter().any(|new| new.value.is_same_price(&change.new)))
+        };
+        let is_own = wrong.values().iter().any(|found| self.has_value(found) && !is_replaced(found));
+        let brings_own = brought.iter().any(|found| self.has_value(found));
         let brings_day =
             self.mentions.iter().any(|own| self.news.text.get(own.span.clone()).is_some_and(|own| own.contains(right)));
         let is_safe = |span: Span| {

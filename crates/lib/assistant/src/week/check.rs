@@ -94,7 +94,7 @@ impl<'a> Checker<'a> {
         evidence.add_descriptions(&Vec::from_iter(shown.flat_map(|one| [one.alt.as_str(), one.context.as_str()])));
         let source = evidence.source.and_then(|at| self.week.sources.get(at));
         let stored = source.map_or(self.week.today, |source| source.stored);
-        let last = |text: &str| last_day(text, self.week.language().unwrap_or("en"), stored);
+        let last = |text: &str| self.last_day(text, stored);
         let event = last(&evidence.quotations.join("\n")).or_else(|| last(&evidence.near));
         let words = cut(&post.words(), 2 * TEXT_MAX);
 
@@ -195,6 +195,22 @@ impl<'a> Checker<'a> {
             problems.extend(calendar.problems(&text, announces));
         }
         problems
+    }
+
+    /// The last day that these quotations are about. An item's start isn't over once it has come, so its stored end counts.
+    fn last_day(&self, quotations: &str, stored: Date) -> Option<Date> {
+        let last = |text: &str| last_day(text, self.week.language().unwrap_or("en"), stored);
+        let mut others = Vec::new();
+        let mut end = None;
+        for line in quotations.lines() {
+            let words = spaced(line);
+            let mut items = self.week.sources.iter().filter(|source| source.starts.is_some());
+            match items.find(|item| spaced(&item.topic.source.text).contains(&words)) {
+                Some(item) if last(line).is_some() => end = end.max(item.days.1),
+                _ => others.push(line),
+            }
+        }
+        last(&others.join("\n")).or(end)
     }
 
     /// Whether the owner has just told of the event. A date that was over by then is no forgotten announcement.

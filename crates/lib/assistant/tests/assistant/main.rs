@@ -6,6 +6,7 @@ mod clean_up;
 mod items;
 mod last_look;
 mod news;
+mod news_changes;
 mod news_pieces;
 mod pieces;
 mod planned;
