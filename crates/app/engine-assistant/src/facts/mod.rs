@@ -279,6 +279,10 @@ impl CurrentFacts {
         .await
     }
 
+    pub fn is_news(&self, fact: DocumentId) -> bool {
+        self.0.news.has(fact)
+    }
+
     /// Whether the news lets `right` take the place of `words` in a text that goes out on `day`.
     pub fn news_allows_fix(&self, (text, day): (&str, Date), (words, right): (&str, &str)) -> bool {
         self.0.news.0.iter().all(|item| item.reading.allows_fix(text, day, words, right))

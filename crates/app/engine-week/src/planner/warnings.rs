@@ -22,7 +22,7 @@ use domain::post::{Content, Draft, Post, Visibility};
 use domain::shown::{self, FileTexts};
 use engine_assistant::facts::commands::TEXT_MAX;
 use engine_assistant::facts::confirmed::Confirmations;
-use engine_assistant::facts::fact_conflicts_on;
+use engine_assistant::facts::{CurrentFacts, fact_conflicts_on};
 use engine_cards::Reworded;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
@@ -80,14 +80,17 @@ async fn language(call: &Call, persona: PersonaId) -> Result<String, ApiError> {
     sources::language(call, &own).await
 }
 
-/// The source's value for a warning's words. `None` if the source has those words too.
-fn right_value(warning: &PlanWarning) -> Option<&String> {
+/// The source's value for a warning's words. `None` if a source other than news has those words too.
+fn right_value<'a>(warning: &'a PlanWarning, facts: &CurrentFacts) -> Option<&'a String> {
     match &warning.why {
         Why::Check { problem: Problem::Changed { from, .. }, cause: None } | Why::Mismatch { other: from, .. } => {
             Some(from)
         }
         Why::Contradiction { contradiction } if contradiction.kind == ContradictionKind::Value => {
-            (!shows(&contradiction.passage.text, &contradiction.found)).then_some(&contradiction.expected)
+            // news may name the price that it replaces
+            let passage = &contradiction.passage;
+            (facts.is_news(passage.fact) || !shows(&passage.text, &contradiction.found))
+                .then_some(&contradiction.expected)
         }
         _ => None,
     }
@@ -103,7 +106,9 @@ async fn with_fixes(
     let statements = shown::statements(&entry.post.draft, files);
     let mut doubts = Doubts::of(engine, background, entry, files).await?;
     for warning in doubts.warnings.iter_mut().filter(|warning| !warning.confirmed) {
-        let Some((words, right)) = warning.words.as_ref().zip(right_value(warning).cloned()) else { continue };
+        let Some((words, right)) = warning.words.as_ref().zip(right_value(warning, &background.facts).cloned()) else {
+            continue;
+        };
         let Some(fixed) = Fix::new(words, &right).map(|fix| fix.applied_to(&statements)) else { continue };
         // the same value may be right for another item in the post, or on another day
         let day = entry.time.local.date();
@@ -190,7 +195,8 @@ async fn doubted(engine: &Engine, post: PostId, words: &str) -> Result<Doubted, 
         let is_left_behind = |old: &&String| {
             shows(&caption, words) && !shows(&caption, old) && texts.iter().any(|text| shows(text, old))
         };
-        let follow = warnings.iter().filter_map(right_value).find(is_left_behind).and_then(|old| Fix::new(old, words));
+        let mut values = warnings.iter().filter_map(|warning| right_value(warning, &background.facts));
+        let follow = values.find(is_left_behind).and_then(|old| Fix::new(old, words));
         let expected = warnings.iter().map(|warning| contradiction_of(warning).map(|found| found.expected.clone()));
         if entry.is_open() || !warnings.is_empty() {
             return Ok(Doubted { findings: Findings::of(entry), expected: expected.collect(), follow });
