@@ -232,6 +232,7 @@ fn a_spreadsheet_is_imported_from_its_bytes() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn one_undo_removes_an_import_of_several_batches() {
     let scene = Scene::new();
     scene.import("Kept", &json!({ "text": 0 }));

@@ -122,6 +122,7 @@ fn a_move_keeps_the_retention_periods_and_an_erasure_reaches_the_copies_from_bef
 }
 
 #[test]
+#[ignore = "full suite"]
 fn an_interrupted_move_loses_nothing_and_publishes_once() {
     let (pds, mastodon) = servers_or_skip!();
     let mut machine = Machine::start();

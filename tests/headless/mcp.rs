@@ -79,6 +79,7 @@ fn an_agent_checks_a_text_and_makes_a_draft_but_cannot_send() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn an_agent_reads_the_brief_with_its_photos_and_imports_a_week_as_drafts() {
     if counterparts().is_none() {
         return;

@@ -12,6 +12,7 @@ use crate::week_chat::{answer, menu_posts};
 use crate::week_plan::{MENU, drafts, shows};
 
 #[test]
+#[ignore = "full suite"]
 fn ada_backs_up_and_restores_on_a_new_computer() {
     let Some(desk) = Desk::new() else { return };
     let (drive, server) = (tempfile::tempdir().unwrap(), GoToSocial::start());

@@ -72,6 +72,7 @@ fn a_page_on_another_port_cannot_call_even_with_the_secret() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_recovery_key_is_downloaded() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open_welcome();
@@ -90,6 +91,7 @@ fn the_recovery_key_is_downloaded() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn on_a_mac_shortcuts_use_cmd_and_the_delete_key_and_video_plays_from_a_blob() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open_past_welcome();

@@ -18,6 +18,7 @@ fn serve(laptop: &Device, port: u16) -> (Process, Url) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn typing_survives_a_restart_and_the_tab_asks_before_losing_it() {
     let Some(window) = Window::chromium() else { return };
     let laptop = Device::new();
@@ -57,6 +58,7 @@ fn typing_survives_a_restart_and_the_tab_asks_before_losing_it() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_cursor_stays_in_the_text_when_a_refresh_fails_and_the_next_one_works() {
     let Some(window) = Window::chromium() else { return };
     let laptop = Device::new();

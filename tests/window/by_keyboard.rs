@@ -67,6 +67,7 @@ fn the_first_start_needs_no_pointer() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn what_is_done_leaves_the_focus_in_the_page() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open_welcome();

@@ -15,6 +15,7 @@ const PATIENCE: Duration = Duration::from_secs(20);
 const CROWD: usize = 9;
 
 #[test]
+#[ignore = "full suite"]
 fn every_key_acts_on_the_post_that_has_the_focus() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open();

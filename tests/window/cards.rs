@@ -49,6 +49,7 @@ fn frame_the_photo(window: &Window, input: &Input) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_dropped_photo_gets_a_headline_and_reaches_the_pds_with_its_alt_text() {
     let Some((pds, _)) = servers::servers() else { return };
     let Some(desk) = Desk::new() else { return };

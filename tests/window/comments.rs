@@ -25,6 +25,7 @@ fn select(window: &Window, quote: &str) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn ada_comments_on_a_passage_answers_and_settles_it_by_keys() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open_past_welcome();

@@ -22,6 +22,7 @@ fn best(window: &Window, wanted: &str) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn ada_finds_emoji_by_their_names_without_the_mouse() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open_past_welcome();

@@ -109,6 +109,7 @@ fn a_post_made_elsewhere_is_found_and_duplicated() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn what_matters_is_in_sight_in_a_large_and_a_small_window() {
     let Some(desk) = Desk::new() else { return };
     let window = &sample(&desk);

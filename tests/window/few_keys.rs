@@ -51,6 +51,7 @@ impl Counted<'_> {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn ada_schedules_a_thread_with_images_for_four_networks_in_under_forty_keys() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open_past_welcome();

@@ -27,6 +27,7 @@ fn films(window: &Window) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn ada_shows_her_oven_in_a_film() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open_welcome();

@@ -20,6 +20,7 @@ fn has_focus(window: &Window, id: &str) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_contact_is_added_and_mentioned_by_keyboard() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open();

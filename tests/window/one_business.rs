@@ -26,6 +26,7 @@ fn has_no_jargon(window: &Window, screen: &str) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn no_jargon_lies_between_the_welcome_and_a_scheduled_week() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open_welcome();

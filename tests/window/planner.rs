@@ -148,6 +148,7 @@ fn drafts_and_ideas_are_dragged_in_and_many_posts_change_from_the_context_menu()
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_dropped_photo_becomes_a_card_and_a_selection_stays_whole_beyond_the_week() {
     let Some(desk) = Desk::new() else { return };
     let (window, accounts) = week(&desk);

@@ -63,6 +63,7 @@ fn a_letter_is_painted_before_the_rest_of_the_editor_renders() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_month_is_built_once_before_its_first_visit() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open_welcome();

@@ -7,6 +7,7 @@ use testkit::window::{Screen, choose_in_the_tray};
 use crate::desk::{Desk, PATIENCE};
 
 #[test]
+#[ignore = "full suite"]
 fn the_tray_pauses_opens_and_quits_and_the_window_comes_back_where_it_was() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open_past_welcome();

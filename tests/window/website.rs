@@ -232,6 +232,7 @@ fn a_website_and_a_sign_in_give_a_scheduled_week_in_at_most_eight_actions_with_n
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_week_is_scheduled_from_a_website_in_at_most_eight_actions() {
     let (Some((pds, _)), Some(desk)) = (servers::servers(), Desk::new()) else { return };
     let (site, ada) = (Site::bakery(), BlueskyPerson::new(pds, "ada"));
@@ -323,6 +324,7 @@ fn an_unreadable_website_offers_pasting_and_corrections_are_kept() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_bio_gives_the_name_and_the_week_starts_with_own_photos_and_the_ticked_places() {
     let Some(desk) = Desk::new() else { return };
     let window = desk.open_past_welcome();

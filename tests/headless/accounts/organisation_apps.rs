@@ -24,6 +24,7 @@ fn expire_token(x: &X, request: &'static str) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_member_only_signs_in_and_the_account_outlasts_new_secrets_and_removal() {
     let Some(mut server) = TeamServer::start() else { return };
     let ((owner, ben), x) = (bakery(&server), X::start());
@@ -97,6 +98,7 @@ fn a_member_only_signs_in_and_the_account_outlasts_new_secrets_and_removal() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn reading_with_the_organisations_app_is_counted_at_the_full_price() {
     let Some(server) = TeamServer::start() else { return };
     let (owner, _ben) = bakery(&server);

@@ -117,6 +117,7 @@ fn an_interrupted_run_deletes_its_post() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn not_even_an_owner_gets_around_an_approval_chain() {
     let (pds, mastodon) = servers_or_skip!();
     let Some(server) = TeamServer::start() else { return };

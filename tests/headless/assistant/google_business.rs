@@ -22,6 +22,7 @@ fn on_google(program: &impl Program) -> Vec<Value> {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn google_gets_one_plain_post_with_a_button_and_without_a_phone_number() {
     let scene = Scene::bare();
     let laptop = &scene.laptop;

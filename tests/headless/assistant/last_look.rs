@@ -50,6 +50,7 @@ fn checks(scene: &Scene) -> Value {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_connected_writers_last_look_can_be_tried_again() {
     let scene = Scene::bare();
     planned(&scene);
@@ -84,6 +85,7 @@ fn an_untouched_draft_is_fixed_and_one_undo_list_takes_that_back() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_fix_that_only_adds_to_its_sentence_settles_it() {
     let scene = Scene::bare();
     planned(&scene);
@@ -94,6 +96,7 @@ fn a_fix_that_only_adds_to_its_sentence_settles_it() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_kept_draft_waits_with_the_fixes_on_offer() {
     let scene = Scene::bare();
     let [wrong, right] = planned(&scene);

@@ -11,6 +11,7 @@ fn suggestion(scene: &Scene, request: Value, answer: &str, attempts: usize) -> V
 
 /// The answers are model-labelled.
 #[test]
+#[ignore = "full suite"]
 fn hard_answers_are_judged_without_a_second_model() {
     let scene = Scene::new();
     for line in include_str!("answers.jsonl").lines() {

@@ -96,6 +96,7 @@ fn a_local_only_persona_sends_nothing_to_a_model_that_is_relayed() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn an_organisation_limits_its_members_to_local_models_and_sees_that_a_model_helped() {
     let Some(server) = TeamServer::start() else { return };
     let ((ada, ben), model) = (bakery(&server), ScriptedModel::start());

@@ -66,6 +66,7 @@ fn streamed(posts: &[Value]) -> Reply {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_connected_writer_fills_the_weeks_in_order_and_continues_after_a_failure() {
     let scene = Scene::bare();
     with_topics(&scene.laptop);
@@ -137,6 +138,7 @@ fn a_pasted_month_goes_on_after_cut_off_answers_a_restart_and_a_slot_that_is_lef
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_later_month_may_come_at_once_and_be_cut_off_anywhere() {
     let scene = Scene::bare();
     let persona = with_topics(&scene.laptop);
@@ -177,6 +179,7 @@ fn the_only_photo_is_offered_while_it_rests_and_otherwise_says_from_when() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_colleague_continues_the_month_on_another_computer() {
     let Some(server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);
@@ -194,6 +197,7 @@ fn a_colleague_continues_the_month_on_another_computer() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_correction_replaces_its_post_and_a_renewed_message_still_asks_for_it() {
     let scene = Scene::bare();
     let persona = with_topics(&scene.laptop);
@@ -212,6 +216,7 @@ fn a_correction_replaces_its_post_and_a_renewed_message_still_asks_for_it() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_later_week_offers_only_photos_of_the_first_sheet() {
     let scene = Scene::bare();
     let persona = with_topics(&scene.laptop);

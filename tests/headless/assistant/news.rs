@@ -88,6 +88,7 @@ fn a_chats_post_about_news_takes_the_place_of_its_untouched_draft() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn news_about_a_later_week_gets_a_reminder_that_follows_it() {
     let scene = midweek();
     set_up(&scene.laptop, &["x"]);
@@ -250,6 +251,7 @@ fn planned_and_scheduled_posts_that_news_contradicts_are_flagged() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_writers_post_about_news_is_true_whichever_came_first() {
     let scene = midweek();
     set_up(&scene.laptop, &["x"]);
@@ -274,6 +276,7 @@ fn a_writers_post_about_news_is_true_whichever_came_first() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn news_from_a_chat_loses_its_stamps_senders_and_marks() {
     let scene = midweek();
     set_up(&scene.laptop, &["x"]);
@@ -311,6 +314,7 @@ fn news_with_an_impossible_day_waits_for_the_answer_and_for_the_right_words() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn colleagues_share_news_and_only_those_who_may_change_facts_add_it() {
     let Some(server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

@@ -55,6 +55,7 @@ fn a_writers_draft_follows_in_caption_card_and_days_and_stays_unedited() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_scheduled_post_that_a_correction_makes_wrong_does_not_go_out_by_itself() {
     for (case, status) in ["in_review", "draft", "draft", "draft"].into_iter().enumerate() {
         let scene = midweek();

@@ -304,6 +304,7 @@ fn fewer_posts_leave_the_draft_with_a_wish() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_note_that_asks_for_fewer_posts_leaves_the_draft_of_its_later_wish() {
     for (wished, is_pasted) in [(0, true), (1, true), (0, false), (1, false)] {
         let scene = Scene::bare();

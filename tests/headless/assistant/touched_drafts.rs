@@ -142,6 +142,7 @@ fn offline_words_outlast_a_colleagues_paste() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn pasted_posts_outlast_a_colleagues_offline_paste_and_discard() {
     let Some(mut server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

@@ -255,6 +255,7 @@ fn it_learns_from_edits_tells_the_model_and_forgets() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn two_computers_fill_a_slot_once_and_approval_is_still_needed() {
     let Some(mut server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

@@ -213,6 +213,7 @@ fn only_x_without_premium_gets_a_smaller_copy_of_a_reel() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_rendering_reel_is_held_made_once_and_cancelled_with_its_draft() {
     let scene = bakery(&["instagram", "x"]);
     let _gate = Gate::close(&scene.laptop);

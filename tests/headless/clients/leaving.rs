@@ -39,6 +39,7 @@ fn with_image(laptop: &Laptop, mut draft: Value, name: &str, seed: u8) -> (Value
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_persona_leaves_without_a_trace_and_comes_back_with_the_unsent_work() {
     lose_a_persona(false);
 }

@@ -211,6 +211,7 @@ fn both_files_are_in_the_clients_language_and_show_nothing_internal() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_reported_approval_syncs_and_is_no_approvers_own() {
     let Some(server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

@@ -117,6 +117,7 @@ fn items_from_before_any_persona_serve_the_only_one_and_are_then_listed_once() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_limited_member_gets_new_items_only_while_their_persona_is_the_only_one() {
     let Some(server) = TeamServer::start() else { return };
     let Agency { ada, ben, .. } = &Agency::new(&server);

@@ -13,6 +13,7 @@ fn went_out(laptop: &Laptop) -> Vec<Value> {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_colleague_publishes_what_was_stopped_offline_and_today_says_so_until_it_is_dealt_with() {
     let Some((team_server, proxy)) = TeamServer::start_behind_a_proxy() else { return };
     let (ada, mut ben) = bakery(&team_server);

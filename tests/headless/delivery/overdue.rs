@@ -206,6 +206,7 @@ fn alarms_say_that_an_account_is_refused_and_that_its_post_waits() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn an_absent_team_server_stops_the_heartbeat_and_one_that_times_out_is_slow() {
     let Some((team, proxy)) = TeamServer::start_behind_a_proxy() else { return };
     let (shared, network) = (Arc::new(Laptop::new("Ada", &team)), GoToSocial::start());

@@ -78,6 +78,7 @@ fn status(laptop: &Laptop) -> Value {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn an_owners_pause_stops_a_colleagues_computer_and_everyone_reads_who_paused() {
     let Some(bakery) = Bakery::open() else { return };
     let reply = set_paused(&bakery.ada, true);
@@ -96,6 +97,7 @@ fn an_owners_pause_stops_a_colleagues_computer_and_everyone_reads_who_paused() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_resume_reaches_the_computer_that_paused() {
     let Some(bakery) = Bakery::open() else { return };
     set_paused(&bakery.ben, true);

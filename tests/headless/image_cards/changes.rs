@@ -142,6 +142,7 @@ fn a_post_without_a_card_gets_the_new_photo_in_a_shape_that_its_network_takes() 
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_planned_draft_keeps_its_problems_and_only_a_chosen_picture_outlasts_the_next_paste() {
     let (_folder, _, _, app) = ada::start();
     let persona = set_up(&app, &["linkedin"]);

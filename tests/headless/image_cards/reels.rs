@@ -164,6 +164,7 @@ fn photos_take_the_captions_opening_and_a_script_that_cannot_work_is_refused_at_
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_last_wish_survives_a_quit_reaches_the_client_and_has_a_way_back() {
     let (folder, _, clock, app) = ada::start();
     let [instagram, x] = accounts(&app, ["instagram", "x"]);
@@ -534,6 +535,7 @@ fn a_reel_stays_editable_when_its_post_moves_to_an_organisation() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_reel_keeps_its_slides_marks_and_goes_back_to_cards_in_the_current_look() {
     let (_folder, _, _, app) = ada::start();
     let [x] = accounts(&app, ["x"]);

@@ -75,6 +75,7 @@ fn a_files_words_do_not_keep_it_from_retention() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn an_approver_is_asked_about_the_words_in_a_teammates_files() {
     let Some(server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

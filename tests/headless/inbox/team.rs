@@ -92,6 +92,7 @@ on_both!(messages_follow_rights_retention_and_erasure, |server| {
 });
 
 #[test]
+#[ignore = "full suite"]
 fn members_see_each_other_and_their_offline_changes_are_merged() {
     let Some(mut server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

@@ -80,6 +80,7 @@ pub fn schedule(program: &impl Program, account: &Value, ahead: i64) -> String {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn with_the_laptop_off_a_revoked_login_raises_one_alarm_at_ntfy() {
     let Some(program) = installed("ntfy/bin/ntfy") else { return };
     let address = format!("127.0.0.1:{}", free_port());

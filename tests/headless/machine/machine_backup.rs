@@ -74,6 +74,7 @@ fn run(program: &str, option: &str, from: &Path, to: &Path) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_restored_machine_has_its_logins_and_repeats_no_post() {
     let mut home = Home::new(Network::Telegram);
     let (drive, media) = (home.laptop.folder().join("drive"), home.laptop.folder().join("media"));

@@ -28,6 +28,7 @@ fn move_to(program: &impl Program, machine: &Machine) {
 
 /// This server ignores idempotency keys, so only the look-up prevents a second post.
 #[test]
+#[ignore = "full suite"]
 fn without_the_machine_each_post_goes_out_once_and_it_is_stopped_if_it_returns() {
     let (mut machine, server) = (Machine::start(), GoToSocial::start());
     let (folder, ground, clock, app) = ada::start();
@@ -139,6 +140,7 @@ fn a_running_machine_stops_for_everyone_and_the_workspace_can_move_again() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn an_unapproved_recurring_post_gets_no_new_occurrences_until_it_is_confirmed() {
     let machine = Machine::start();
     let (_folder, _ground, clock, app) = ada::start();

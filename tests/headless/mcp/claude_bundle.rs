@@ -82,6 +82,7 @@ fn it_starts_an_app_image_by_its_file_and_keeps_spaces_in_paths() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn it_asks_for_the_passphrase_and_insists_only_for_an_encrypted_workspace() {
     let mut device = Device::new();
     device.set("SENDOFF_PASSPHRASE", PASSPHRASE);
@@ -102,6 +103,7 @@ fn it_asks_for_the_passphrase_and_insists_only_for_an_encrypted_workspace() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn it_works_in_the_workspace_that_the_window_showed_and_moves_no_script() {
     let Some(team_server) = TeamServer::start() else { return };
     let ada = Laptop::new("Ada", &team_server);

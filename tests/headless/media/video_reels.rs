@@ -124,6 +124,7 @@ impl Played {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_networks_take_a_reel_and_its_clip_is_in_sync() {
     let (_folder, _, _, laptop) = ada::start();
     // from 1.5 s on it is green and has a tone

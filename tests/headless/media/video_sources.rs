@@ -234,6 +234,7 @@ fn warnings(reply: &Value) -> Vec<&str> {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn awkward_videos_keep_their_frames_colours_length_and_sound() {
     let (_folder, _, _, laptop) = ada::start();
     let first =

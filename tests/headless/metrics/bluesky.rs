@@ -73,6 +73,7 @@ fn counts_are_exact(pds: &str, plc: &str, [author, ben, cleo]: &[BlueskyPerson; 
 }
 
 #[test]
+#[ignore = "full suite"]
 fn counts_are_exact_with_answers_that_follow_the_lexicons() {
     let (pds, _) = servers_or_skip!();
     let people = people(&pds.url);

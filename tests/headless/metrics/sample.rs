@@ -13,6 +13,7 @@ pub fn sum<'a>(all: impl IntoIterator<Item = &'a Value>, pointer: &str) -> u64 {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn totals_series_and_breakdowns_agree_with_the_posts() {
     let computer = Computer::new();
     let program = &computer.program;

@@ -67,6 +67,7 @@ fn figures_follow_personas(server: &TeamServer) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn figures_follow_personas_on_sqlite() {
     let Some(server) = TeamServer::start() else { return };
     figures_follow_personas(&server);

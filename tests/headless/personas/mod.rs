@@ -155,6 +155,7 @@ fn a_post_without_a_persona_belongs_to_the_personas_of_its_accounts() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_choice_is_remembered_for_each_workspace_and_limits_no_other_call() {
     let (folder, ground, clock, app) = start();
     let [(bakery, _), _] = ["Bakery", "Gym"].map(|name| client(&app, name));
@@ -213,6 +214,7 @@ fn a_report_has_its_personas_brand_and_figures() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn an_image_for_a_direct_reply_is_private_before_it_is_sent() {
     let (_folder, _ground, _clock, app) = start();
     ask(&app, "open_sample", json!({}));
@@ -224,6 +226,7 @@ fn an_image_for_a_direct_reply_is_private_before_it_is_sent() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_command_line_takes_a_personas_name() {
     let device = Device::new();
     let [(bakery, _), _] = ["Bakery", "Gym"].map(|name| client(&device, name));

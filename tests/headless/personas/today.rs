@@ -22,6 +22,7 @@ fn schedule_new(app: &impl Program, (persona, account): &(Value, Value), text: &
 }
 
 #[test]
+#[ignore = "full suite"]
 fn lists_and_counts_follow_the_changes_of_another_process() {
     let other = laptop();
     let (bakery, gym) = (client(&other, "Bakery"), client(&other, "Gym"));
@@ -72,6 +73,7 @@ fn set_price(app: &impl Program, persona: &Value, price: &str) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_soonest_posts_of_all_personas_are_checked_first_and_none_is_skipped() {
     let device = laptop();
     let (bakery, _) = busy_client(&device, "Bakery", 110);

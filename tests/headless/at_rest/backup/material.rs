@@ -23,6 +23,7 @@ fn material(app: &Computer) -> Value {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn questions_photos_and_dates_survive_an_export_a_restore_and_a_move() {
     let (app, folder) = (Computer::with_vault(), tempfile::tempdir().unwrap());
     set_up(&app, &[]);

@@ -31,6 +31,7 @@ fn wrapped(text: &str, width: usize, between: &str) -> String {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_reply_survives_email_and_chat_and_damage_approves_nothing() {
     let (_folder, _ground, _clock, app) = ada::start();
     let cafe = Client::new(&app, "Harbour");

@@ -19,6 +19,7 @@ fn connected(team: &TeamServer) -> (Laptop, Laptop, GoToSocial) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn of_two_members_one_answers_and_the_other_keeps_their_text() {
     let Some((team, proxy)) = TeamServer::start_behind_a_proxy() else { return };
     let (ada, ben, server) = connected(&team);
@@ -96,6 +97,7 @@ fn a_direct_reply_reaches_only_members_with_that_right() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_reply_waits_for_approval_and_a_new_message_stops_it() {
     let Some(team) = TeamServer::start() else { return };
     let (ada, ben, server) = connected(&team);

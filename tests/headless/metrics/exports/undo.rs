@@ -92,6 +92,7 @@ fn an_undo_made_offline_reaches_the_team_and_spares_a_members_newer_figures() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_sample_has_an_import_to_undo() {
     let bakery = Bakery::on("x");
     bakery.ask("open_sample", json!({ "kind": "stress" }));

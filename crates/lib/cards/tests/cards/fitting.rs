@@ -14,6 +14,7 @@ fn is_cut(finding: &Finding) -> bool {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn every_template_holds_its_longest_advised_text_in_every_size() {
     let grey = photo(|_, _| [90; 3]);
     let mut cut = Vec::new();
