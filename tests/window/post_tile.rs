@@ -85,5 +85,6 @@ fn a_rejected_draft_that_was_changed_is_sent_again_from_its_tile() {
     window.see("and send it again");
     inspect(window, "tile-send-again");
     window.find("//button[contains(@class, 'client-send-again')]").click();
-    shows(window, ".client-posts label:has(.changes_requested) input:checked", 1);
+    window.see("Saved 2 posts as a web page and a PDF.");
+    shows(window, ".client-send-again", 0);
 }
