@@ -97,7 +97,8 @@ fn the_start_of_an_item_is_no_event_that_is_over() {
         Checker::new(&week).check(&Plan::read(&post.to_string()).unwrap().posts[0], AFTER, &[]).past
     };
     let with_page = [RISE, "Priya Nandakumar runs the ovens, and trained in Lyon."];
-    let (latest, ended) = (Item::latest_end(WRITTEN), date(2030, 2, 3));
+    let latest = Item::latest_end(WRITTEN);
+    let ended = date(2030, 2, 3);
     // it rests mainly on a page, on the item, or on the draft in the owner's words
     for (support, source) in [(&with_page[..], "S2"), (&[RISE], "S3"), (&[RISE], "S4")] {
         assert_eq!([latest, ended].map(|until| past(until, support, source)), [None, Some(ended)], "{source}");
