@@ -39,6 +39,14 @@ fn a_person_is_warned_within_a_post_and_across_posts() {
     ] {
         assert_eq!(warning(&write(parts, &[account]))["other_post"] == first, is_warned, "{parts:?}");
     }
+    let copy = write(&[TEXT], &[&cafe]);
+    let together = app.does("get_post_details", json!({ "posts": [first, copy] }));
+    let details =
+        |post: &str| together.as_array().unwrap().iter().find(|one| one["view"]["post"]["id"] == post).unwrap();
+    assert_eq!(details(&copy)["policies"][0]["other_post"], first, "posts that are read together count for each other");
+    assert_eq!(details(&first)["policies"], json!([]));
+    let jobs = |post: &str| details(post)["view"]["jobs"].as_array().unwrap().len();
+    assert_eq!((jobs(&first), jobs(&copy)), (3, 0));
     app.does("delete_post", json!({ "post": first }));
     assert_eq!(warning(&write(&[TEXT], &[&cafe])), Value::Null);
     ada::schedule(&app, &both, 3_600).expect("the person decides");

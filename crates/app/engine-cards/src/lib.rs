@@ -29,7 +29,7 @@ pub use self::brand::Branding;
 pub use self::change::fix_picture;
 pub use self::contact_sheet::contact_sheet;
 pub use self::draw::{alt_text, described_alt_text};
-pub use self::find::cards_shown_by;
+pub use self::find::{cards_shown_by, cards_shown_by_each};
 pub use self::looks::{main_color, sentence_fonts};
 pub use self::pictures::{Added, draw_sizes};
 pub use self::planned::has_chosen_picture;

@@ -13,4 +13,5 @@ pub(crate) mod reading;
 pub mod repeats;
 mod upcoming;
 pub(crate) mod versions;
+pub mod views;
 mod zones;

@@ -2,6 +2,8 @@
 //!
 //! A post is compared with everything that is scheduled, whatever its own time. So moving or repeating it changes nothing.
 
+use std::slice;
+
 use contract::posts::{CheckPolicies, NetworkPolicy, PolicyWarning};
 use contract::reposts::ScheduleRepost;
 use contract::week_plan::PlanProblem;
@@ -9,7 +11,7 @@ use contract::{ApiError, Code};
 use domain::account::Account;
 use domain::id::{AccountId, JobId, MediaId, PostId};
 use domain::job::plus;
-use domain::post::{Content, Draft, PostStatus};
+use domain::post::{Content, Draft, Post, PostStatus};
 use domain::repost::Source;
 use domain::text::compare::Comparable;
 use domain::{Key, Record};
@@ -26,45 +28,39 @@ const LOOK_BACK_S: i64 = 7 * 24 * 60 * 60;
 #[handler]
 async fn check_policies(call: &Call, command: CheckPolicies) -> Result<Vec<PolicyWarning>, ApiError> {
     let engine = &*call.engine;
-    let (check, t) = (Check::new(engine).await?, engine.texts().policies);
-    let (mut warnings, id) = (Vec::new(), command.post);
-    let own = match (id, command.repost) {
+    match (command.post, command.repost) {
         (Some(id), None) => {
-            let post = engine.post(id).await?;
-            if post.status == PostStatus::Published || !is_compared(id) {
-                return Ok(warnings);
-            }
-            for account in engine.accounts().await?.values().filter(|one| post.draft.content_for(one.id).is_some()) {
-                let message = account.closing_notice().map(|key| engine.texts().network_guide(key).to_owned());
-                warnings.extend(message.map(|text| PolicyWarning {
-                    policy: NetworkPolicy::ApiClosing,
-                    account: account.id,
-                    other_post: None,
-                    message: text,
-                }));
-            }
-            check.of_draft(Some(id), &post.draft).await?
+            let posts = [engine.post(id).await?];
+            Ok(policy_warnings(engine, &posts).await?.pop().unwrap_or_default())
         }
-        (None, Some(repost)) => check.of_request(&repost).await?,
-        _ => return Err(ApiError::new(Code::BadRequest, "The request needs either `post` or `repost`.")),
-    };
-    let others = check.going_out(id, &own).await?;
-    for (one, other) in duplicates(&own, &others) {
-        let (network, names) = (one.account.network.name(), (one.account.full_handle(), other.account.full_handle()));
-        let (policy, message) = match one.subject {
-            Subject::Repost(_) => (NetworkPolicy::SameRepost, t.same_repost(network, &names.0, &names.1)),
-            Subject::Text { .. } | Subject::Files(_) => {
-                (NetworkPolicy::SameText, t.same_text(network, &names.0, &names.1))
-            }
-        };
-        warnings.push(PolicyWarning {
-            policy,
-            account: one.account.id,
-            other_post: other.post.filter(|_| other.post != id),
-            message,
-        });
+        (None, Some(repost)) => {
+            let check = Check::new(engine).await?;
+            let own = check.of_request(&repost).await?;
+            let others = check.going_out(slice::from_ref(&own)).await?;
+            Ok(check.warnings(None, &own, &others))
+        }
+        _ => Err(ApiError::new(Code::BadRequest, "The request needs either `post` or `repost`.")),
     }
-    Ok(warnings)
+}
+
+/// A list for each of the posts, in their order.
+pub async fn policy_warnings(engine: &Engine, posts: &[Post]) -> Result<Vec<Vec<PolicyWarning>>, ApiError> {
+    let check = Check::new(engine).await?;
+    let accounts = engine.accounts().await?;
+    let mut items = Vec::new();
+    for post in posts {
+        items.push(if is_checked(post) { check.of_draft(Some(post.id), &post.draft).await? } else { Vec::new() });
+    }
+    let others = check.going_out(&items).await?;
+    let all = posts.iter().zip(&items).map(|(post, own)| {
+        let targets = accounts.values().filter(|one| is_checked(post) && post.draft.content_for(one.id).is_some());
+        let closing = targets.filter_map(|account| {
+            let message = engine.texts().network_guide(account.closing_notice()?).to_owned();
+            Some(PolicyWarning { policy: NetworkPolicy::ApiClosing, account: account.id, other_post: None, message })
+        });
+        closing.chain(check.warnings(Some(post.id), own, &others)).collect::<Vec<_>>()
+    });
+    Ok(all.collect())
 }
 
 /// Why a person must review this draft before it is scheduled, along with the posts of `batch`.
@@ -78,13 +74,17 @@ pub async fn review_needed(
 ) -> Result<Option<ApiError>, ApiError> {
     let check = Check::new(engine).await?;
     let own = check.of_draft(id, draft).await?;
-    let mut others = check.going_out(id, &own).await?;
+    let mut others = check.going_out(slice::from_ref(&own)).await?;
     for draft in batch {
         others.extend(check.of_draft(None, draft).await?);
     }
-    let network = duplicates(&own, &others).first().map(|(one, _)| one.account.network);
+    let network = check.duplicates(id, &own, &others).first().map(|(one, _)| one.account.network);
     let message = network.map(|network| engine.texts().policies.needs_review(network.name()));
     Ok(message.map(|message| ApiError { message, ..PlanProblem::NeedsReview.into() }))
+}
+
+fn is_checked(post: &Post) -> bool {
+    post.status != PostStatus::Published && is_compared(post.id)
 }
 
 fn is_compared(post: PostId) -> bool {
@@ -135,20 +135,6 @@ impl Subject {
     }
 }
 
-/// Each of a post's own items that duplicates another account's, with the first such item.
-fn duplicates<'a, 'b>(own: &'a [Item<'b>], others: &'a [Item<'b>]) -> Vec<(&'a Item<'b>, &'a Item<'b>)> {
-    let mut found = Vec::new();
-    for (index, one) in own.iter().enumerate() {
-        let other = own.iter().skip(index + 1).chain(others).find(|other| {
-            other.account.id != one.account.id
-                && other.account.network == one.account.network
-                && one.subject.duplicates(&other.subject)
-        });
-        found.extend(other.map(|other| (one, other)));
-    }
-    found
-}
-
 struct Check<'a> {
     engine: &'a Engine,
     /// Those on networks that forbid duplicates, however they publish.
@@ -195,21 +181,16 @@ impl<'a> Check<'a> {
         Ok(items)
     }
 
-    /// What other posts send, or recently sent, from the accounts that `own` could duplicate.
-    async fn going_out(&self, except: Option<PostId>, own: &[Item<'_>]) -> Result<Vec<Item<'_>>, ApiError> {
+    /// What is sent, or was recently sent, from the accounts that these posts' items could duplicate.
+    async fn going_out(&self, own: &[Vec<Item<'_>>]) -> Result<Vec<Item<'_>>, ApiError> {
         let (store, since, mut items) = (&self.engine.store, plus(self.engine.now(), -LOOK_BACK_S), Vec::new());
         for account in &self.accounts {
-            if own.iter().all(|one| one.account.id == account.id) {
+            if own.iter().flatten().all(|one| one.account.id == account.id) {
                 continue;
             }
             let mut jobs = store.jobs_of_account(account.id, since, Timestamp::MAX).await.map_err(storage)?;
             jobs.retain(|job| job.is_live() || (goes_out(job.state) && job.taken_down_at.is_none()));
-            let is_own = |id| {
-                except
-                    .is_some_and(|post| post == id || self.accounts.iter().any(|one| post.planned_repost(one.id) == id))
-            };
-            let ids: Vec<PostId> =
-                jobs.iter().map(|job| job.post).filter(|id| is_compared(*id) && !is_own(*id)).collect();
+            let ids: Vec<PostId> = jobs.iter().map(|job| job.post).filter(|id| is_compared(*id)).collect();
             for (id, post) in store.posts(&ids).await.map_err(storage)? {
                 if let Some(content) = post.draft.content_for(account.id) {
                     items.push(Item { account, post: Some(id), subject: self.subject(content).await? });
@@ -217,6 +198,47 @@ impl<'a> Check<'a> {
             }
         }
         Ok(items)
+    }
+
+    /// Each of a post's `own` items that duplicates another account's, with the first such item. Of `others`, the post itself
+    /// and its planned reposts don't count.
+    fn duplicates<'i>(
+        &self,
+        post: Option<PostId>,
+        own: &'i [Item<'i>],
+        others: &'i [Item<'i>],
+    ) -> Vec<(&'i Item<'i>, &'i Item<'i>)> {
+        let mut own_posts = Vec::from_iter(post);
+        own_posts.extend(self.accounts.iter().filter_map(|one| Some(post?.planned_repost(one.id))));
+        let mut found = Vec::new();
+        for (index, one) in own.iter().enumerate() {
+            let others = others.iter().filter(|other| other.post.is_none_or(|id| !own_posts.contains(&id)));
+            let other = own.iter().skip(index + 1).chain(others).find(|other| {
+                other.account.id != one.account.id
+                    && other.account.network == one.account.network
+                    && one.subject.duplicates(&other.subject)
+            });
+            found.extend(other.map(|other| (one, other)));
+        }
+        found
+    }
+
+    fn warnings(&self, post: Option<PostId>, own: &[Item<'_>], others: &[Item<'_>]) -> Vec<PolicyWarning> {
+        let t = self.engine.texts().policies;
+        let mut warnings = Vec::new();
+        for (one, other) in self.duplicates(post, own, others) {
+            let network = one.account.network.name();
+            let names = (one.account.full_handle(), other.account.full_handle());
+            let (policy, message) = match one.subject {
+                Subject::Repost(_) => (NetworkPolicy::SameRepost, t.same_repost(network, &names.0, &names.1)),
+                Subject::Text { .. } | Subject::Files(_) => {
+                    (NetworkPolicy::SameText, t.same_text(network, &names.0, &names.1))
+                }
+            };
+            let other_post = other.post.filter(|_| other.post != post);
+            warnings.push(PolicyWarning { policy, account: one.account.id, other_post, message });
+        }
+        warnings
     }
 
     /// Whose delivery of `original` an account reposts: its own, or else one on its network.

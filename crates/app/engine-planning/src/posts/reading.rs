@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use contract::calendar::{Calendar, CalendarDay, GetCalendar};
 use contract::posts::{
-    CountPosts, DayCount, Filter, FindPosts, GetPost, GetToday, Hit, Label, ListLabels, ListPosts, Page, PostView,
-    SnippetPart, Today,
+    CountPosts, DayCount, Filter, FindPosts, GetToday, Hit, Label, ListLabels, ListPosts, Page, SnippetPart, Today,
 };
 use contract::{ApiError, Code};
 use domain::account::Health;
@@ -13,13 +12,11 @@ use domain::entry::Entry;
 use domain::job::JobState;
 use domain::planning::is_displaced;
 use domain::post::PostStatus;
-use domain::{Key, Record};
 use engine_core::dispatch::{Call, handler};
 use engine_core::errors::{internal, storage};
 use engine_core::lines::line;
 use engine_delivery::publisher::overdue::commands::trouble_and_late;
-use engine_delivery::series::commands::{halted_series, series_view};
-use engine_media::library::notes::described;
+use engine_delivery::series::commands::halted_series;
 use engine_metrics::search::external_posts;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -272,23 +269,4 @@ async fn get_calendar(call: &Call, command: GetCalendar) -> Result<Calendar, Api
     });
     let campaigns = campaigns_between(call, from, to, &wanted).await?;
     Ok(Calendar { zone, days: calendar, entries, campaigns })
-}
-
-#[handler]
-async fn get_post(call: &Call, command: GetPost) -> Result<PostView, ApiError> {
-    let post = call.engine.post(command.post).await?;
-    let store = &call.engine.store;
-    let jobs = store.jobs_of_post(post.id).await.map_err(storage)?;
-    let media = store.media(&post.draft.images().into_iter().collect::<Vec<_>>()).await.map_err(storage)?;
-    let media = described(&call.engine, post.scope().personas().first().copied(), media).await?;
-    let signed = post.is_signed();
-    let series = match &post.place {
-        Some(place) => match store.record(Key::Series(place.series)).await.map_err(storage)? {
-            Some(Record::Series(series)) => Some(series_view(&call.engine, &series).await?),
-            _ => None,
-        },
-        None => None,
-    };
-    let idea = store.idea_of(post.id).await.map_err(storage)?.map(|idea| idea.text);
-    Ok(PostView { post, jobs, media, signed, series, idea })
 }

@@ -3,50 +3,55 @@
 use std::collections::BTreeSet;
 
 use contract::ApiError;
-use contract::posts::{CheckPolicies, GetPost};
-use contract::stories::GetStory;
+use contract::image_cards::FoundCard;
 use contract::week_schedule::{GetPostDetails, PostDetails};
 use domain::id::MediaId;
 use domain::looks::PHOTO_WIDTH_MIN;
 use domain::post::Post;
-use engine_cards::cards_shown_by;
+use engine_cards::cards_shown_by_each;
 use engine_core::dispatch::{Call, handler};
 use engine_core::errors::{bad_field, storage};
-use futures::future::try_join_all;
+use engine_planning::posts::policies::policy_warnings;
+use engine_planning::posts::views::post_views;
+use futures::future::try_join4;
+
+use super::stories::stories_of;
 
 #[handler]
 async fn get_post_details(call: &Call, command: GetPostDetails) -> Result<Vec<PostDetails>, ApiError> {
     if command.posts.len() > GetPostDetails::POSTS_MAX {
         return Err(bad_field("posts", "Ask for at most 200 posts at a time."));
     }
-    let posts = call.engine.store.posts(&command.posts).await.map_err(storage)?;
-    let accounts = call.engine.accounts().await?;
-    let mut reading = Vec::new();
-    for post in posts.values().filter(|post| !post.deleted) {
-        let has_policy = post
-            .draft
-            .targets
-            .iter()
-            .filter_map(|target| accounts.get(&target.account))
-            .any(|account| account.network.forbids_duplicates() || account.network.closing_notice().is_some());
-        reading.push(details(call, post, has_policy));
-    }
-    try_join_all(reading).await
+    let engine = &*call.engine;
+    let posts = engine.store.posts(&command.posts).await.map_err(storage)?;
+    let posts: Vec<Post> = posts.into_values().filter(|post| !post.deleted).collect();
+    let files: Vec<BTreeSet<MediaId>> = posts.iter().map(base_files).collect();
+    let (views, cards, stories, policies) = try_join4(
+        Box::pin(post_views(engine, &posts)),
+        cards_shown_by_each(engine, &files),
+        stories_of(engine, &posts),
+        Box::pin(policy_warnings(engine, &posts)),
+    )
+    .await?;
+    let photos: Vec<MediaId> = cards.iter().flat_map(|cards| photos_of(cards)).collect();
+    let photos = engine.store.media(&photos).await.map_err(storage)?;
+    let narrow: BTreeSet<MediaId> =
+        photos.iter().filter(|photo| photo.width < PHOTO_WIDTH_MIN).map(|photo| photo.id).collect();
+    let all = views.into_iter().zip(cards).zip(stories).zip(policies).map(|(((view, cards), story), policies)| {
+        let narrow_photos = &photos_of(&cards) & &narrow;
+        PostDetails { view, cards, narrow_photos, story, policies }
+    });
+    Ok(all.collect())
 }
 
-async fn details(call: &Call, post: &Post, has_policy: bool) -> Result<PostDetails, ApiError> {
-    let view = call.run(GetPost { post: post.id }).await?;
-    let files: BTreeSet<MediaId> =
-        view.post.draft.base.parts.iter().flat_map(|part| &part.images).map(|image| image.media).collect();
-    let cards = cards_shown_by(&call.engine, &files).await?;
-    let mut photos: Vec<MediaId> = Vec::new();
+fn base_files(post: &Post) -> BTreeSet<MediaId> {
+    post.draft.base.parts.iter().flat_map(|part| &part.images).map(|image| image.media).collect()
+}
+
+fn photos_of(cards: &[FoundCard]) -> BTreeSet<MediaId> {
+    let mut photos = BTreeSet::new();
     for slide in cards.iter().flat_map(|found| &found.card.text.slides) {
         photos.extend(slide.photos());
     }
-    let photos = call.engine.store.media(&photos).await.map_err(storage)?;
-    let narrow_photos = photos.iter().filter(|photo| photo.width < PHOTO_WIDTH_MIN).map(|photo| photo.id).collect();
-    let story = call.run(GetStory { post: post.id }).await?;
-    let policies =
-        if has_policy { call.run(CheckPolicies { post: Some(post.id), repost: None }).await? } else { Vec::new() };
-    Ok(PostDetails { view, cards, narrow_photos, story, policies })
+    photos
 }

@@ -18,6 +18,7 @@ use engine_assistant::ai::bad_request;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::{Engine, in_background};
 use engine_core::errors::storage;
+use engine_core::lines::Accounts;
 use tokio::sync::Mutex;
 
 use self::follow::{Pair, Signer, state_of};
@@ -33,12 +34,16 @@ async fn find(engine: &Engine, post: PostId) -> Result<Option<Post>, ApiError> {
     Ok(engine.store.posts(&[post]).await.map_err(storage)?.remove(&post))
 }
 
-/// The post's accounts that take Stories, and don't get it as one.
 async fn accounts_of(engine: &Engine, post: &Post) -> Result<Vec<Account>, ApiError> {
-    let mut known = engine.accounts().await?;
-    let accounts = post.draft.targets.iter().filter_map(|target| known.remove(&target.account));
+    let known = engine.accounts().await?;
+    Ok(open_accounts(&known, post).into_iter().cloned().collect())
+}
+
+/// The post's accounts that take Stories, and don't get it as one.
+fn open_accounts<'a>(known: &'a Accounts, post: &Post) -> Vec<&'a Account> {
+    let accounts = post.draft.targets.iter().filter_map(|target| known.get(&target.account));
     let is_open = |account: &Account| account.takes_stories() && !post.draft.is_story_for(account);
-    Ok(accounts.filter(|account| post.id.is_standalone() && is_open(account)).collect())
+    accounts.filter(|account| post.id.is_standalone() && is_open(account)).collect()
 }
 
 /// The time that it is scheduled or planned for.
@@ -105,15 +110,30 @@ async fn add_story(call: &Call, AddStory { post }: AddStory) -> Result<StoryAdde
 
 #[handler]
 async fn get_story(call: &Call, GetStory { post }: GetStory) -> Result<StoryOfPost, ApiError> {
-    let engine = &*call.engine;
-    let post = engine.live_post(post).await?;
-    let accounts = accounts_of(engine, &post).await?.iter().map(|account| account.id).collect();
-    let Some(story) = find(engine, post.id.story()).await?.filter(|story| !story.deleted) else {
-        return Ok(StoryOfPost { accounts, story: None });
-    };
-    let when = time_of(engine, &story).await?;
-    let image = story.draft.base.parts.first().and_then(|part| part.images.first()).cloned();
-    Ok(StoryOfPost { accounts, story: Some(StoryView { post: story.id, status: story.status, when, image }) })
+    let posts = [call.engine.live_post(post).await?];
+    stories_of(&call.engine, &posts).await?.pop().ok_or_else(|| Reject::NotFound.into())
+}
+
+/// One for each of the posts, in their order.
+#[boxed::boxed]
+pub(super) async fn stories_of(engine: &Engine, posts: &[Post]) -> Result<Vec<StoryOfPost>, ApiError> {
+    let known = engine.accounts().await?;
+    let ids: Vec<PostId> = posts.iter().map(|post| post.id.story()).collect();
+    let mut stories = engine.store.posts(&ids).await.map_err(storage)?;
+    stories.retain(|_, story| !story.deleted);
+    let mut found = Vec::new();
+    for post in posts {
+        let accounts = open_accounts(&known, post).iter().map(|account| account.id).collect();
+        let Some(story) = stories.get(&post.id.story()) else {
+            found.push(StoryOfPost { accounts, story: None });
+            continue;
+        };
+        let when = time_of(engine, story).await?;
+        let image = story.draft.base.parts.first().and_then(|part| part.images.first()).cloned();
+        let view = StoryView { post: story.id, status: story.status, when, image };
+        found.push(StoryOfPost { accounts, story: Some(view) });
+    }
+    Ok(found)
 }
 
 /// Whether this Story can't be scheduled with the `others`: it is behind its post, or that post would stay a draft.
