@@ -57,6 +57,12 @@ impl PartialEq for ClientMarks {
 }
 
 impl ClientMarks {
+    /// For a component that shows one post, so that another post's mark doesn't render it again.
+    pub fn only(&self, post: PostId) -> Self {
+        let own = self.posts.get(&post).map(|one| (post, one.clone()));
+        Self { posts: Rc::new(own.into_iter().collect()), texts: self.texts }
+    }
+
     pub fn badge(&self, post: PostId) -> Html {
         self.posts.get(&post).map(|one| badge(&one.summary, self.texts)).unwrap_or_default()
     }

@@ -15,7 +15,7 @@ use ui_state::screens::week_plan::caption::{Place, texts_of};
 use web_sys::File;
 use yew::prelude::*;
 
-use super::changes::{Request, use_changes};
+use super::changes::Request;
 use super::tile::ask::Ask;
 use super::tile::caption::Caption;
 use super::tile::change_lines::ChangeLines;
@@ -72,6 +72,8 @@ pub struct Props {
     /// Some checks can't be made in the persona's language.
     pub lacks_word_lists: bool,
     pub stage: Stage,
+    /// The writer is carrying out a wish for it.
+    pub is_changing: bool,
     pub is_current: bool,
     pub may_edit: bool,
     /// Also if it is scheduled.
@@ -86,6 +88,7 @@ pub struct Props {
     pub clients: ClientMarks,
     /// Sends the week to the client.
     pub onsend: Callback<()>,
+    pub onask: Callback<Request>,
     pub act: Callback<(PostId, Act)>,
 }
 
@@ -202,8 +205,7 @@ pub fn Card(props: &Props) -> Html {
     let draft = &props.draft;
     let post = draft.post;
     let is_ready = props.stage == Stage::Ready;
-    let changes = use_changes();
-    let is_changing = changes.job(Some(post)).is_some();
+    let is_changing = props.is_changing;
     let is_busy = is_changing || props.stage == Stage::Writing;
     let may_edit = props.may_edit && !is_busy;
     let details = props.details.as_deref();
@@ -303,7 +305,7 @@ pub fn Card(props: &Props) -> Html {
             <header class="planned-head">
                 <PostTime {post} title={title(draft).to_owned()} {at} {may_edit} {onreschedule} />
                 if props.may_ask {
-                    <Ask {post} disabled={is_busy || !is_ready} onask={changes.ask.reform(move |wish| Request::Post(post, wish))} />
+                    <Ask {post} disabled={is_busy || !is_ready} onask={props.onask.reform(move |wish| Request::Post(post, wish))} />
                 } else {
                     <span class="grow"></span>
                 }

@@ -78,9 +78,18 @@ fn use_details(posts: BTreeSet<PostId>) -> Rc<BTreeMap<PostId, Rc<PostDetails>>>
     let posts: Vec<PostId> = posts.into_iter().take(GetPostDetails::POSTS_MAX).collect();
     // an earlier list's cached answer may be older than the one that is shown
     let query = use_fresh_query_if((!posts.is_empty()).then_some(GetPostDetails { posts }));
-    use_memo(query, |query| {
-        let all = query.data.iter().flat_map(|all| all.iter());
-        all.map(|details| (details.view.post.id, Rc::new(details.clone()))).collect::<BTreeMap<_, _>>()
+    let shown = use_mut_ref(BTreeMap::<PostId, Rc<PostDetails>>::new);
+    use_memo(query.data, move |all| {
+        let mut before = shown.take();
+        let mut now = BTreeMap::new();
+        for details in all.iter().flat_map(|all| all.iter()) {
+            let post = details.view.post.id;
+            // an unchanged tile's props then compare by address
+            let unchanged = before.remove(&post).filter(|kept| **kept == *details);
+            now.insert(post, unchanged.unwrap_or_else(|| Rc::new(details.clone())));
+        }
+        shown.borrow_mut().clone_from(&now);
+        now
     })
 }
 
@@ -258,7 +267,8 @@ pub fn Review(props: &Props) -> Html {
         let is_refused = scheduling.held.iter().any(|(_, held)| held.post == post && held.hold == Hold::Rule);
         html! {
             <Card key={post.to_string()} draft={draft.clone()} details={details.get(&post).cloned()} {checks} {lacks_word_lists} {stage} {is_current} may_ask={may_edit} {scheduled}
-                may_edit={may_edit && !scheduled} may_confirm={may_edit && scheduled} {is_refused} clients={clients.clone()} onsend={client_menu.send.clone()} act={acts.run.clone()} />
+                may_edit={may_edit && !scheduled} may_confirm={may_edit && scheduled} {is_refused} clients={clients.only(post)} onsend={client_menu.send.clone()}
+                is_changing={changes.job(Some(post)).is_some()} onask={changes.ask.clone()} act={acts.run.clone()} />
         }
     };
     let grid = view(&planned, html! { <Skeleton rows=6 /> }, |_| {
