@@ -126,8 +126,13 @@ impl Writer<'_> {
     }
 
     fn link(&self, url: &str, label: Html) -> Html {
-        if let Some(place) = self.props.manual.resolve(self.props.page, url) {
-            return link(place, &self.props.onopen, false, label);
+        let from = self.props.page;
+        if let Some(page) = self.props.manual.page_of(from, url) {
+            // finding the section parses its page, so that waits for the click
+            let manual = Rc::clone(&self.props.manual);
+            let url = url.to_owned();
+            let onopen = self.props.onopen.reform(move |top: Place| manual.resolve(from, &url).unwrap_or(top));
+            return link(Place { page, section: 0 }, &onopen, false, label);
         }
         if !url.starts_with("https://") {
             return label;

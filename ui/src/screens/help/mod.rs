@@ -82,7 +82,8 @@ pub fn HelpScreen() -> Html {
 /// Every page, and the chapters of the open one.
 fn contents(manual: &Manual, open: usize, onopen: &Callback<Place>) -> Html {
     let pages = manual.pages.iter().enumerate().map(|(index, page)| {
-        let chapters = page.sections.iter().enumerate().filter(|(_, section)| section.level == HeadingLevel::H2);
+        let sections = if index == open { page.sections() } else { &[] };
+        let chapters = sections.iter().enumerate().filter(|(_, section)| section.level == HeadingLevel::H2);
         let chapters = chapters.map(|(section, chapter)| {
             html! { <li>{ link(Place { page: index, section }, onopen, false, Html::from(chapter.title.clone())) }</li> }
         });

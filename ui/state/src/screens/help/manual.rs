@@ -1,6 +1,8 @@
 //! The manual's pages: their sections, links and search. `cargo xtask ui` writes them into the interface's folder `help`,
 //! and they are fetched when Help opens, so that they take no memory until then.
 
+use std::cell::OnceCell;
+
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 use wasm_bindgen::prelude::*;
 
@@ -32,9 +34,9 @@ pub struct Manual {
 #[derive(Debug, PartialEq, Eq)]
 pub struct Page {
     file: String,
+    title: String,
     pub source: String,
-    /// One for each heading, in order. The first is the page's title.
-    pub sections: Vec<Section>,
+    sections: OnceCell<Vec<Section>>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -57,35 +59,46 @@ pub fn parse(source: &str) -> Parser<'_> {
     Parser::new_ext(source, Options::ENABLE_TABLES)
 }
 
+fn sections_of(source: &str) -> Vec<Section> {
+    let (mut sections, mut in_heading) = (Vec::<Section>::new(), false);
+    for event in parse(source) {
+        match (event, sections.last_mut()) {
+            (Event::Start(Tag::Heading { level, .. }), _) => {
+                sections.push(Section { level, title: String::new(), anchor: String::new(), text: String::new() });
+                in_heading = true;
+            }
+            (Event::End(TagEnd::Heading(_)), Some(section)) => {
+                section.anchor = anchor(&section.title);
+                section.text.push(' ');
+                in_heading = false;
+            }
+            (Event::Text(text) | Event::Code(text), Some(section)) => {
+                if in_heading {
+                    section.title.push_str(&text);
+                }
+                section.text.push_str(&folded(&text));
+            }
+            (_, Some(section)) => section.text.push(' '),
+            (_, None) => {}
+        }
+    }
+    sections
+}
+
 impl Page {
     fn read(file: String, source: String) -> Self {
-        let (mut sections, mut in_heading) = (Vec::<Section>::new(), false);
-        for event in parse(&source) {
-            match (event, sections.last_mut()) {
-                (Event::Start(Tag::Heading { level, .. }), _) => {
-                    sections.push(Section { level, title: String::new(), anchor: String::new(), text: String::new() });
-                    in_heading = true;
-                }
-                (Event::End(TagEnd::Heading(_)), Some(section)) => {
-                    section.anchor = anchor(&section.title);
-                    section.text.push(' ');
-                    in_heading = false;
-                }
-                (Event::Text(text) | Event::Code(text), Some(section)) => {
-                    if in_heading {
-                        section.title.push_str(&text);
-                    }
-                    section.text.push_str(&folded(&text));
-                }
-                (_, Some(section)) => section.text.push(' '),
-                (_, None) => {}
-            }
-        }
-        Self { file, source, sections }
+        let heading = source.lines().find(|line| line.starts_with("# ")).and_then(|line| sections_of(line).pop());
+        let title = heading.map_or_else(|| file.clone(), |heading| heading.title);
+        Self { file, title, source, sections: OnceCell::new() }
     }
 
     pub fn title(&self) -> &str {
-        self.sections.first().map_or(&self.file, |section| &section.title)
+        &self.title
+    }
+
+    /// One for each heading, in order. The first is the page's title. The page is parsed when they are first needed.
+    pub fn sections(&self) -> &[Section] {
+        self.sections.get_or_init(|| sections_of(&self.source))
     }
 }
 
@@ -118,15 +131,20 @@ impl Manual {
         self.pages.get(page).map_or("", |page| &page.source)
     }
 
-    /// Where a link on page `from` leads. `None` for anything outside the manual.
-    pub fn resolve(&self, from: usize, link: &str) -> Option<Place> {
+    /// The page that a link on page `from` leads to, without parsing it. `None` for anything outside the manual.
+    pub fn page_of(&self, from: usize, link: &str) -> Option<usize> {
         if link.contains("://") {
             return None;
         }
-        let (path, fragment) = link.split_once('#').unwrap_or((link, ""));
-        let file = file_name(path);
-        let page = if file.is_empty() { from } else { self.pages.iter().position(|page| page.file == file)? };
-        let section = self.pages.get(page)?.sections.iter().position(|section| section.anchor == fragment);
+        let file = file_name(link.split_once('#').map_or(link, |(path, _)| path));
+        if file.is_empty() { Some(from) } else { self.pages.iter().position(|page| page.file == file) }
+    }
+
+    /// As [`Self::page_of`], with the section.
+    pub fn resolve(&self, from: usize, link: &str) -> Option<Place> {
+        let page = self.page_of(from, link)?;
+        let fragment = link.split_once('#').map_or("", |(_, fragment)| fragment);
+        let section = self.pages.get(page)?.sections().iter().position(|section| section.anchor == fragment);
         Some(Place { page, section: section.unwrap_or(0) })
     }
 
@@ -136,7 +154,7 @@ impl Manual {
         let has_all = |text: &str| query.split_whitespace().all(|word| text.contains(word));
         let mut found = Vec::new();
         for (page_index, page) in self.pages.iter().enumerate() {
-            let sections = page.sections.iter().enumerate().filter(|(_, section)| has_all(&section.text));
+            let sections = page.sections().iter().enumerate().filter(|(_, section)| has_all(&section.text));
             found.extend(sections.map(|(index, section)| (Place { page: page_index, section: index }, page, section)));
         }
         found.sort_by_cached_key(|(_, _, section)| !has_all(&folded(&section.title)));
@@ -172,6 +190,14 @@ mod tests {
         assert_eq!(manual.resolve(1, "#the-vault"), place(1, 1));
         assert_eq!(manual.resolve(0, "../dev/testing.md"), None);
         assert_eq!(manual.resolve(0, "https://example.com/networks.md"), None);
+    }
+
+    #[test]
+    fn titles_and_the_pages_of_links_are_known_without_parsing_a_page() {
+        let manual = manual();
+        assert_eq!(manual.pages.iter().map(Page::title).collect::<Vec<_>>(), ["Start", "Networks"]);
+        assert_eq!(manual.page_of(0, "networks.md#the-vault"), Some(1));
+        assert!(manual.pages.iter().all(|page| page.sections.get().is_none()));
     }
 
     #[test]
