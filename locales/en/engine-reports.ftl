@@ -140,7 +140,7 @@ in-month = { $value } in { $month }
 # $value (String)
 same-days-before = { $value } on the same days before
 # $value (String), $days (String)
-on-days = { $value } on { $days }
+on-days = Previously: { $value } ({ $days })
 # $first (Digits), $last (String)
 days-until = { $first }–{ $last }
 your-best-post = Your best post

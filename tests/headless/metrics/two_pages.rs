@@ -93,7 +93,9 @@ fn two_pages_count_each_post_once_and_show_only_what_was_counted() {
     ask(&app, "add_enquiry", json!({ "for_persona": bakery, "day": "2026-02-04" }));
     ask(&app, "add_enquiry", json!({ "for_persona": bakery, "day": "2026-02-25" }));
     let so_far = json!({ "layout": "two_pages", "persona": bakery, "from": "2026-03-01", "to": "2026-03-10" });
-    has_all(&pdf_text(ask(&app, "export_report", so_far)["path"].as_str().unwrap()), &["So far", "1 on Feb 1–10"]);
+    let running = pdf_text(ask(&app, "export_report", so_far)["path"].as_str().unwrap());
+    // the days may wrap within their tile
+    has_all(&running, &["So far", "Previously: 1", "(Feb", "1–10)"]);
 
     let long = march(&app, json!({ "persona": bakery }));
     has_all(&pdf_text(&long), &["Social media report", "3 posts went out"]);
