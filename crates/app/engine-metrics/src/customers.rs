@@ -20,10 +20,10 @@ use engine_inbox::leads::marked_leads;
 use jiff::Timestamp;
 
 use crate::collect::collection_state;
-use crate::query::{bad_period, bounds, in_period, metric_accounts, metric_period, selection};
+use crate::query::{bad_period, bounds, metric_accounts, metric_period};
 use crate::reviews::reviews;
 use crate::tables::action_days;
-use crate::unmeasured::{published_results, unmeasured};
+use crate::unmeasured::{published_posts, published_results};
 
 #[handler]
 async fn get_customers(call: &Call, mut request: GetCustomers) -> Result<Customers, ApiError> {
@@ -63,7 +63,7 @@ pub async fn visible_customers(
         Box::pin(listings(engine, &accounts, Period { from: previous_period.from, to: period.to })),
         Box::pin(leads(engine, &accounts, &request.filter, hidden, until)),
         Box::pin(published_results(engine, filter, (since, until), u32::MAX)),
-        Box::pin(bare_posts(engine, filter, earlier)),
+        Box::pin(published_posts::<BarePost>(engine, filter, earlier, u32::MAX)),
         Box::pin(reviews(engine, &accounts, (since, until), earlier)),
     )?;
     let records = Records {
@@ -78,30 +78,6 @@ pub async fn visible_customers(
         previous_posts,
     };
     Ok(Customers { reviews: reviews.filter(|_| !is_of_posts(filter)), ..count(records, engine.texts().language) })
-}
-
-/// The posts that [`published_results`] finds, without reading their texts and other figures.
-async fn bare_posts(
-    engine: &Engine,
-    filter: &Filter,
-    range: (Timestamp, Timestamp),
-) -> Result<Vec<BarePost>, ApiError> {
-    let selected = selection(engine, filter).await?;
-    let accounts = engine.accounts().await?;
-    let sql = concat!("SELECT m.account, m.post, m.published_at, m.has_link, m.clicks", in_period!());
-    let rows = engine.bulk_rows(sql, selected.within(range), |row| {
-        let Some(account) = accounts.get(&row.parsed::<AccountId>()?) else { return Ok(None) };
-        Ok(Some(BarePost {
-            network: account.network,
-            post: row.maybe()?,
-            published_at: row.time()?,
-            has_link: row.total()? > 0,
-            clicks: row.count()?,
-        }))
-    });
-    let mut posts = Vec::from_iter(rows.await?.into_iter().flatten());
-    posts.extend(unmeasured(engine, &selected, range, &[]).await?.iter().map(BarePost::from));
-    Ok(posts)
 }
 
 async fn listings(engine: &Engine, accounts: &[Account], days: Period) -> Result<Vec<Listing>, ApiError> {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use analytics::customers::BarePost;
 use contract::analytics::{Filter, GetInsights, Period, PostResult, Sort};
 use contract::{ApiError, Code};
 use domain::account::Account;
@@ -9,7 +10,7 @@ use domain::id::{AccountId, MeasuredId, PostId};
 use domain::metrics::{Format, Rate};
 use domain::network::Network;
 use domain::people::Persona;
-use engine_core::bulk::{json, text};
+use engine_core::bulk::{Columns, json, text};
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use jiff::civil::Date;
@@ -43,10 +44,17 @@ macro_rules! in_period {
     };
 }
 
-/// What `Engine::results` reads.
+/// As `in_period`, newest first and at most value 9 of them.
+macro_rules! newest {
+    () => {
+        concat!(in_period!(), " ORDER BY m.published_at DESC LIMIT ?9")
+    };
+}
+
+/// What a [`PostResult`] is read from.
 macro_rules! results {
     ($($rest:expr),+) => {
-        concat!("SELECT ", post_columns!(), ", p.persona, p.audience, p.labels", $($rest),+)
+        concat!("SELECT m.account, ", post_columns!(), ", p.persona, p.audience, p.labels", $($rest),+)
     };
 }
 
@@ -174,9 +182,18 @@ pub async fn post_results(
     limit: u32,
 ) -> Result<Vec<PostResult>, ApiError> {
     let range = (since.unwrap_or(Timestamp::MIN), until.unwrap_or(Timestamp::MAX));
-    let mut values = self::selection(engine, filter).await?.within(range);
+    newest_posts(engine, &self::selection(engine, filter).await?, range, limit).await
+}
+
+pub(crate) async fn newest_posts<T: PostRow>(
+    engine: &Engine,
+    selection: &Selection,
+    range: (Timestamp, Timestamp),
+    limit: u32,
+) -> Result<Vec<T>, ApiError> {
+    let mut values = selection.within(range);
     values.push(i64::from(limit).into());
-    self::results(engine, results!(in_period!(), " ORDER BY m.published_at DESC LIMIT ?9"), values).await
+    self::results(engine, T::NEWEST, values).await
 }
 
 /// Those of the selected YouTube posts that were published in Sendoff.
@@ -253,14 +270,35 @@ pub(crate) async fn mark_taken_down(
     Ok(results)
 }
 
-async fn results(engine: &Engine, sql: &'static str, values: Vec<Cell>) -> Result<Vec<PostResult>, ApiError> {
+/// The first column of `sql` is the account. Posts of unknown accounts are left out.
+async fn results<T: PostRow>(engine: &Engine, sql: &'static str, values: Vec<Cell>) -> Result<Vec<T>, ApiError> {
     let accounts = engine.accounts().await?;
     let rows = engine.bulk_rows(sql, values, |row| {
+        let Some(account) = accounts.get(&row.parsed::<AccountId>()?) else { return Ok(None) };
+        T::read(row, account).map(Some)
+    });
+    Ok(rows.await?.into_iter().flatten().collect())
+}
+
+/// A measured post, with as many of its columns as the caller needs.
+pub(crate) trait PostRow: Sized {
+    /// The query of [`newest_posts`].
+    const NEWEST: &'static str;
+
+    /// Reads the columns after the account.
+    fn read(row: &mut Columns<'_>, account: &Account) -> Result<Self, ApiError>;
+
+    fn from_result(result: PostResult) -> Self;
+}
+
+impl PostRow for PostResult {
+    const NEWEST: &'static str = results!(newest!());
+
+    fn read(row: &mut Columns<'_>, account: &Account) -> Result<Self, ApiError> {
         let measured = row.post()?;
-        let Some(account) = accounts.get(&measured.account) else { return Ok(None) };
         let engagements = measured.figures.engagements();
         let rate = |base: Option<u64>| Some(Rate::of(engagements?, base?, 1)?.value);
-        Ok(Some(PostResult {
+        Ok(Self {
             network: account.network,
             handle: account.full_handle(),
             persona: row.maybe()?,
@@ -271,7 +309,28 @@ async fn results(engine: &Engine, sql: &'static str, values: Vec<Cell>) -> Resul
             rate_by_followers: rate(measured.followers),
             also_on: Vec::new(),
             measured,
-        }))
-    });
-    Ok(rows.await?.into_iter().flatten().collect())
+        })
+    }
+
+    fn from_result(result: PostResult) -> Self {
+        result
+    }
+}
+
+impl PostRow for BarePost {
+    const NEWEST: &'static str = concat!("SELECT m.account, m.post, m.published_at, m.has_link, m.clicks", newest!());
+
+    fn read(row: &mut Columns<'_>, account: &Account) -> Result<Self, ApiError> {
+        Ok(Self {
+            network: account.network,
+            post: row.maybe()?,
+            published_at: row.time()?,
+            has_link: row.total()? > 0,
+            clicks: row.count()?,
+        })
+    }
+
+    fn from_result(result: PostResult) -> Self {
+        Self::from(&result)
+    }
 }

@@ -3,7 +3,7 @@
 use contract::ApiError;
 use domain::id::{AccountId, MeasuredId};
 use domain::metrics::{AccountDay, Actions, Demographics, Figures, MeasuredPost, Metric, Sample, Source};
-use engine_core::bulk::{json, text};
+use engine_core::bulk::{Columns, json, text};
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use engine_core::locks::FileLock;
@@ -220,26 +220,41 @@ pub(crate) async fn stored_replies(engine: &Engine, id: MeasuredId) -> Result<Op
     Ok(rows.await?.pop())
 }
 
+/// What [`read_days`] reads: the day, what customers did, and the `more` columns.
+macro_rules! days {
+    ($($more:expr),*) => {
+        concat!(
+            "SELECT m.day, m.calls, m.direction_requests, m.website_clicks, m.bookings",
+            $(", ", $more,)*
+            " FROM bulk_metric_day m WHERE m.account = ?1 AND m.day BETWEEN ?2 AND ?3 ORDER BY m.day"
+        )
+    };
+}
+
+async fn read_days<T>(
+    engine: &Engine,
+    sql: &'static str,
+    account: AccountId,
+    (from, to): (Date, Date),
+    read_more: fn(AccountDay, &mut Columns<'_>) -> Result<T, ApiError>,
+) -> Result<Vec<T>, ApiError> {
+    let rows = engine.bulk_rows(sql, vec![text(account), text(from), text(to)], |row| {
+        let day = row.parsed()?;
+        let actions = Actions::from_counts([row.count()?, row.count()?, row.count()?, row.count()?]);
+        read_more(AccountDay { day, actions, ..AccountDay::default() }, row)
+    });
+    rows.await
+}
+
 pub(crate) async fn stored_days(
     engine: &Engine,
     account: AccountId,
     from: Date,
     to: Date,
 ) -> Result<Vec<StoredDay>, ApiError> {
-    let sql = concat!(
-        "SELECT m.day, m.followers, m.follows, m.unfollows, m.calls, m.direction_requests, m.website_clicks, m.bookings, ",
-        counts!(),
-        ", m.source, m.read_at FROM bulk_metric_day m WHERE m.account = ?1 AND m.day BETWEEN ?2 AND ?3 ORDER BY m.day"
-    );
-    let rows = engine.bulk_rows(sql, vec![text(account), text(from), text(to)], |row| {
-        let day = AccountDay {
-            day: row.parsed()?,
-            followers: row.count()?,
-            follows: row.count()?,
-            unfollows: row.count()?,
-            actions: Actions::from_counts([row.count()?, row.count()?, row.count()?, row.count()?]),
-            ..AccountDay::default()
-        };
+    let sql = days!("m.followers, m.follows, m.unfollows", counts!(), "m.source, m.read_at");
+    let rows = read_days(engine, sql, account, (from, to), |day, row| {
+        let day = AccountDay { followers: row.count()?, follows: row.count()?, unfollows: row.count()?, ..day };
         let mut net = [None; Metric::ALL.len()];
         for change in &mut net {
             *change = row.number()?;
@@ -267,14 +282,7 @@ pub(crate) async fn action_days(
     from: Date,
     to: Date,
 ) -> Result<Vec<AccountDay>, ApiError> {
-    let sql = "SELECT day, calls, direction_requests, website_clicks, bookings FROM bulk_metric_day \
-        WHERE account = ?1 AND day BETWEEN ?2 AND ?3 ORDER BY day";
-    let rows = engine.bulk_rows(sql, vec![text(account), text(from), text(to)], |row| {
-        let day = row.parsed()?;
-        let actions = Actions::from_counts([row.count()?, row.count()?, row.count()?, row.count()?]);
-        Ok(AccountDay { day, actions, ..AccountDay::default() })
-    });
-    rows.await
+    read_days(engine, days!(), account, (from, to), |day, _| Ok(day)).await
 }
 
 pub async fn demographics(engine: &Engine, account: AccountId) -> Result<Option<Demographics>, ApiError> {

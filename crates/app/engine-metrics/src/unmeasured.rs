@@ -18,7 +18,7 @@ use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use jiff::Timestamp;
 
-use crate::query::{Selection, in_period, post_results, results_of_post, selected};
+use crate::query::{PostRow, Selection, in_period, newest_posts, results_of_post, selected};
 use crate::search::has_words;
 use crate::status::is_behind;
 use crate::tables::post_columns;
@@ -44,10 +44,22 @@ pub async fn published_results(
     range: (Timestamp, Timestamp),
     limit: u32,
 ) -> Result<Vec<PostResult>, ApiError> {
-    let mut posts = post_results(engine, filter, Some(range.0), Some(range.1), limit).await?;
-    posts.extend(unmeasured(engine, &crate::query::selection(engine, filter).await?, range, &[]).await?);
+    let mut posts = published_posts::<PostResult>(engine, filter, range, limit).await?;
     posts.sort_by_key(|post| Reverse(post.measured.published_at));
     posts.truncate(limit as usize);
+    Ok(posts)
+}
+
+/// The newest `limit` measured posts, then all that have no figures.
+pub(crate) async fn published_posts<T: PostRow>(
+    engine: &Engine,
+    filter: &Filter,
+    range: (Timestamp, Timestamp),
+    limit: u32,
+) -> Result<Vec<T>, ApiError> {
+    let selection = crate::query::selection(engine, filter).await?;
+    let mut posts = newest_posts::<T>(engine, &selection, range, limit).await?;
+    posts.extend(unmeasured(engine, &selection, range, &[]).await?.into_iter().map(T::from_result));
     Ok(posts)
 }
 
