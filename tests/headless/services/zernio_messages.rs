@@ -140,6 +140,8 @@ fn a_login_without_messages_is_offered_a_sign_in_and_keeps_its_comments_meanwhil
     });
     let asks_to_reconnect = || {
         let check = f.ask("check_connection", json!({ "account": account }));
+        let permissions = check["findings"].as_array().unwrap().iter().filter(|one| one["topic"] == "permissions");
+        assert_eq!(permissions.count(), 1, "{check:#}");
         (check["needs_reconnect"] == true, check.to_string().matches("allow messages").count())
     };
     assert_eq!(asks_to_reconnect(), (true, 1));

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use contract::ApiError;
 use contract::connection_check::{CheckConnection, ConnectionCheck, Finding, Status, Topic};
 use domain::id::AccountId;
-use ui_state::screens::accounts::connection_check::shown;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -45,7 +44,7 @@ pub fn ConnectionFindings(props: &ConnectionFindingsProps) -> Html {
                 Status::Failed => t.summary_failed(),
                 Status::Unknown => t.summary_unknown(),
             };
-            (summary, html! { <ul>{ for shown(&check.findings).map(|finding| row(finding, t)) }</ul> })
+            (summary, html! { <ul>{ for check.findings.iter().map(|finding| row(finding, t)) }</ul> })
         }
     };
     html! {

@@ -42,10 +42,15 @@ impl<'a> Findings<'a> {
         self.add_with(topic, status, message, None);
     }
 
+    /// Each topic has one finding.
     pub fn add_with(&mut self, topic: Topic, status: Status, message: impl Into<String>, detail: Option<String>) {
         self.check.status = self.check.status.max(status);
         let detail = detail.filter(|detail| !detail.is_empty());
-        self.check.findings.push(Finding { topic, status, message: message.into(), detail });
+        let new = Finding { topic, status, message: message.into(), detail };
+        match self.check.findings.iter_mut().find(|known| known.topic == topic) {
+            Some(known) => *known = merged(known.clone(), new),
+            None => self.check.findings.push(new),
+        }
     }
 
     pub fn login_works(&mut self, account: &Account, now: Timestamp) {
@@ -179,5 +184,38 @@ impl<'a> Findings<'a> {
             _ => Status::Ok,
         };
         self.add(Topic::Quota, status, if status == Status::Ok { left } else { t.quota_low(&left) });
+    }
+}
+
+/// A problem replaces an all-clear. Otherwise both are kept, each on its own line and the worse one first.
+fn merged(old: Finding, new: Finding) -> Finding {
+    let (worse, other) = if new.status > old.status { (new, old) } else { (old, new) };
+    if other.status == Status::Ok && worse.status > Status::Ok {
+        return worse;
+    }
+    Finding {
+        topic: worse.topic,
+        status: worse.status,
+        message: format!("{}\n{}", worse.message, other.message),
+        detail: worse.detail.into_iter().chain(other.detail).reduce(|first, second| format!("{first}\n{second}")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn finding(status: Status, message: &str, detail: Option<&str>) -> Finding {
+        Finding { topic: Topic::Permissions, status, message: message.to_owned(), detail: detail.map(str::to_owned) }
+    }
+
+    #[test]
+    fn a_problem_replaces_an_all_clear_and_keeps_other_problems() {
+        let fine = finding(Status::Ok, "Fine.", None);
+        let warning = finding(Status::Warning, "No messages.", Some("403"));
+        assert_eq!(merged(fine.clone(), warning.clone()), warning);
+        assert_eq!(merged(warning.clone(), fine), warning);
+        let both = merged(warning, finding(Status::Failed, "No posts.", Some("401")));
+        assert_eq!(both, finding(Status::Failed, "No posts.\nNo messages.", Some("401\n403")));
     }
 }

@@ -16,7 +16,6 @@ use engine_core::errors;
 use engine_core::network::bucket;
 use engine_inbox::accounts::inbox_permission_problems;
 use networks::inbox::Poll;
-use networks::inspection::Permissions;
 use networks::services::access;
 use networks::{CallError, Credential};
 
@@ -62,12 +61,7 @@ async fn inspect(engine: &Engine, account: &Account, found: &mut Findings<'_>) -
         None => false,
     };
     match engine.adapter_of(account).await?.inspect(&credential, engine.now()).await {
-        Ok(mut inspection) => {
-            if lacks_messages {
-                inspection.permissions = Permissions::PublishingOnly;
-            }
-            found.inspected(&inspection);
-        }
+        Ok(inspection) => found.inspected(&inspection),
         Err(error) => found.not_inspected(errors::call(&error)),
     }
     let stored = inbox_permission_problems(engine, account).await?;
