@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use contract::accounts::ListAccounts;
+use contract::plan_settings::GetPlanSettings;
 use contract::plan_warnings::ListPlanWarnings;
 use contract::week_plan::{DiscardPlannedDrafts, PlanRun, PlannedDraftView};
 use contract::week_schedule::{GetPostDetails, GetWeekReels, Hold, PostDetails};
@@ -32,7 +33,7 @@ use super::settings::SettingsMenus;
 use super::side::{self, Side};
 use super::unchecked::{MissedLastLook, Unchecked};
 use super::writing::{Shown, use_writing};
-use crate::backend::{use_fresh_query_if, use_query, use_query_for};
+use crate::backend::{prefetch, use_fresh_query_if, use_query, use_query_for};
 use crate::components::{Bar, Glyph, Icon, IconButton, Menu, MenuItem, Skeleton, UnplannedAccounts, view};
 use crate::frame::context::{use_commands, use_frame};
 use crate::frame::dialogs::{Door, use_door};
@@ -169,6 +170,12 @@ pub fn Review(props: &Props) -> Html {
     let reels = use_query(GetWeekReels { persona: Some(persona) }).data.unwrap_or_default();
     let writer = use_writer(Purpose::Week, Some(persona));
     let has_account = use_query_for(Some(persona), ListAccounts {}).data.map(|accounts| !accounts.is_empty());
+    // the header shows its menus only once the accounts are known
+    use_memo(may_edit, move |may_edit| {
+        if *may_edit {
+            prefetch(&GetPlanSettings { persona: Some(persona) }, || ());
+        }
+    });
     let (connect, connect_dialog) = use_connect(persona);
     let look = use_door();
     let side = use_door();
