@@ -184,10 +184,10 @@ fn a_later_price_overrides_the_facts_only_from_its_first_day() {
 fn a_note_that_names_both_prices_offers_the_new_one_for_the_old() {
     let scene = midweek();
     set_up(&scene.laptop, &["x"]);
-    add(&scene.laptop, "From today a coffee goes from £3.00 to £3.20.");
-    edit(&scene.laptop, &drafts(&scene.laptop)[0], "A coffee is £3.00.");
+    add(&scene.laptop, "From today our seeded rye goes from £5.20 to £7.00.");
+    edit(&scene.laptop, &drafts(&scene.laptop)[0], "Our seeded rye costs £5.20.");
     let warnings = scene.ask("list_plan_warnings", json!({}))["drafts"][0]["warnings"].take();
-    assert_eq!(json!([warnings[0]["words"], warnings[0]["fix"]]), json!(["£3.00", "£3.20"]), "{warnings}");
+    assert_eq!(json!([warnings[0]["words"], warnings[0]["fix"]]), json!(["£5.20", "£7.00"]), "{warnings}");
 }
 
 #[test]

@@ -20,7 +20,6 @@ use jiff::civil::{Date, Weekday};
 
 use self::calendar::{Calendar, SURELY_PAST_DAYS, add};
 use self::context::{Found, Role};
-pub use self::from_to::FromTo;
 use self::tokens::Sentence;
 
 /// A question offers at most so many choices.

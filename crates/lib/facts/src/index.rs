@@ -1,6 +1,7 @@
 //! The passages of a persona's facts, and full-text search in them (BM25, counting each term once per passage).
 
 use std::collections::{BTreeSet, HashMap};
+use std::sync::{Arc, OnceLock};
 
 use crate::avoid;
 use crate::claims::Statements;
@@ -75,6 +76,24 @@ impl Index {
                     successor: successor.clone(),
                 }));
             }
+        }
+        index
+    }
+
+    /// Only the source of the `edited` passage, which comes first and has this `text`.
+    pub(crate) fn with_edit(&self, edited: &Passage, text: &str) -> Self {
+        let mut index = Self { titles: self.titles.clone(), ..Self::default() };
+        let title = words(self.titles.get(edited.source).map_or("", String::as_str));
+        let others = self.passages.iter().filter(|one| one.source == edited.source && !std::ptr::eq(*one, edited));
+        for (passage, text) in std::iter::once((edited, text)).chain(others.map(|one| (one, one.text.as_str()))) {
+            let copy = Passage {
+                heading: Arc::clone(&passage.heading),
+                text: text.to_owned(),
+                item: passage.item.clone(),
+                statements: OnceLock::new(),
+                ..*passage
+            };
+            index.add(copy, &title);
         }
         index
     }

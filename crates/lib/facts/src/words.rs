@@ -179,11 +179,6 @@ pub(crate) fn words(text: &str) -> Vec<Word> {
     found
 }
 
-/// Whether it may be a verb such as "goes", which is known to name nothing and to state no price.
-pub fn is_plain_verb(word: &str) -> bool {
-    words(word).last().is_some_and(|word| word.is(Class::Filler))
-}
-
 fn fold(word: &str) -> String {
     if word.is_ascii() {
         return word.to_ascii_lowercase();

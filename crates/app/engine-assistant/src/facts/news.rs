@@ -1,5 +1,7 @@
 //! The owner's news outranks the other facts from its first day to its last, and isn't used after that.
 
+use std::cell::OnceCell;
+
 use assistant::news::{Conflict, Reading};
 use assistant::week::recheck::shows;
 use contract::ApiError;
@@ -47,12 +49,17 @@ impl CurrentNews {
         let mut marked =
             Vec::from_iter(facts.iter().filter_map(|fact| Some((fact, assistant::news::of(&fact.text, business)?))));
         marked.sort_by_key(|(fact, news)| (news.item.written, fact.created_at, fact.id));
-        let item = |(fact, news): (&Typed<Fact>, News)| Item {
-            id: fact.id,
-            title: fact.text.title.clone(),
-            reading: Reading::of_business(news, business),
-        };
-        Self(marked.into_iter().map(item).collect())
+        let ids = Vec::from_iter(marked.iter().map(|(fact, _)| fact.id));
+        // few notes name two prices
+        let index = OnceCell::new();
+        let usual = || index.get_or_init(|| super::index_of(facts, |fact| ids.contains(&fact).then_some("")));
+        let mut items: Vec<Item> = Vec::new();
+        for (fact, news) in marked {
+            let earlier = Vec::from_iter(items.iter().map(|item| &item.reading));
+            let reading = Reading::of_business(news, business).after(&earlier, usual);
+            items.push(Item { id: fact.id, title: fact.text.title.clone(), reading });
+        }
+        Self(items)
     }
 
     pub(super) fn all_hold_on(&self, day: Date) -> bool {

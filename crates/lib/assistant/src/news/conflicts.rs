@@ -65,7 +65,9 @@ impl Reading {
         let mut found = self.on_cancelled_days(&spoken);
         let mut about_hours = Vec::new();
         let mut all = self.index.check(text);
-        all.retain(|conflict| !self.changes.iter().any(|change| change.is_told_at(&spoken, &conflict.span)));
+        // the index takes the two prices of a change for a range
+        all.retain(|conflict| !self.changes.iter().any(|change| change.has_price(conflict.expected)));
+        all.extend(self.changes.iter().flat_map(|change| change.conflicts(&spoken)));
         for conflict in &all {
             // the index takes "closed on Thursday" for every Thursday
             if conflict.kind == ConflictKind::Opposite && self.item().kind == Kind::Closure {
@@ -184,8 +186,9 @@ impl Reading {
             };
             let (span, certain) = match spoken.mentions_in(sentence.clone()).find(is_closed_then) {
                 Some(named) => {
-                    let only =
-                        period(named).filter(|period| period.from == period.until).and_then(|period| period.from);
+                    // the only deadline that gets here is one like "Come by Monday, we are open"
+                    let only = period(named)
+                        .and_then(|Period { from, until }| until.filter(|_| from.is_none() || from == until));
                     // "Happy Friday" announces nothing
                     (named.span.clone(), only.filter(|_| time.is_some() || !named.is_relative))
                 }

@@ -66,9 +66,9 @@ pub struct Reading {
     mentions: Vec<days::Mention>,
     /// Its other values, such as prices.
     values: Vec<Fact>,
+    /// See [`Self::after`].
     changes: Vec<PriceChange>,
     stems: BTreeSet<String>,
-    /// Of its words without the prices that it replaces.
     index: Index,
 }
 
@@ -80,18 +80,31 @@ impl Reading {
     /// With its name, "the lodge is closed" is known to be about all of Heron Lodge.
     pub fn of_business(news: News, business: &str) -> Self {
         let own = Spoken::new(&news.text, news.item.written);
-        let values = own.values();
-        let changes = PriceChange::all_in(&news, &own, &values);
-        let in_force = PriceChange::applied(&changes, &news.text);
         Self {
             business: business.to_owned(),
             mentions: own.days.mentions().to_vec(),
-            values,
-            changes,
+            values: own.values(),
+            changes: Vec::new(),
             stems: stems(&news.text),
-            index: Index::new(&[facts::Source { text: &in_force, ..facts::Source::default() }]),
+            index: Index::new(&[facts::Source { text: &news.text, ..facts::Source::default() }]),
             news,
         }
+    }
+
+    /// Finds the prices that it changes in `earlier` news, which is oldest first, or in the other `facts`. Only an item with a
+    /// first day changes any.
+    #[must_use]
+    pub fn after<'a>(mut self, earlier: &[&Self], facts: impl Fn() -> &'a Index) -> Self {
+        let Item { kind, days, written, .. } = self.item();
+        if matches!(kind, Kind::News | Kind::Offer) && days.from.is_some() {
+            let mut known = Vec::new();
+            for reading in earlier.iter().rev().filter(|reading| reading.item().kind != Kind::Review) {
+                known.extend(reading.changes.iter().map(|change| change.source.index()));
+                known.push(&reading.index);
+            }
+            self.changes = PriceChange::all_in(&Spoken::new(&self.news.text, *written), &known, facts);
+        }
+        self
     }
 
     const fn item(&self) -> &Item {

@@ -5,6 +5,7 @@ use assistant::week::{Checker, Plan, Source};
 use domain::days::Days;
 use domain::document::news::{Item, Kind, News, ReadBy};
 use domain::document::planned_draft::{Topic, TopicKind};
+use facts::Index;
 use jiff::civil::{Date, date};
 use serde_json::json;
 
@@ -20,65 +21,136 @@ fn from_february(text: &str, until: Date) -> Reading {
     Reading::new(News { text: text.to_owned(), item: Item::new(Kind::News, WRITTEN, days, ReadBy::Writer) })
 }
 
-fn lasting(text: &str) -> Reading {
-    from_february(text, Item::latest_end(WRITTEN))
+const PRICES: &str = "Haircut: $30\nShave: $20\nColour: $60";
+
+fn index(text: &str) -> Index {
+    Index::new(&[facts::Source { text, ..facts::Source::default() }])
+}
+
+fn lasting(text: &str, known: &Index, earlier: &[&Reading]) -> Reading {
+    from_february(text, Item::latest_end(WRITTEN)).after(earlier, || known)
+}
+
+/// The prices that the news wants in the post.
+fn expected(news: &Reading, post: &str, day: Date) -> Vec<String> {
+    let found = news.conflicts(post, day);
+    assert!(found.iter().all(|one| one.closed_date.is_none()), "a price in news holds no scheduled post: {post}");
+    found.into_iter().map(|one| one.expected.unwrap()).collect()
 }
 
 #[test]
 fn only_the_new_price_holds_from_the_day_of_a_change() {
-    let de = "Ab dem 1. Februar steigt der Haarschnitt von 30 € auf 32 €.";
-    let es = "A partir del 1 de febrero el corte de pelo pasa de 30 € a 32 €.";
-    let fr = "À partir du 1er février, la coupe homme passe de 30 € à 32 €.";
-    let pt = "A partir de 1 de fevereiro, o corte de cabelo sobe de R$ 30 para R$ 32.";
+    let news = lasting(RISE, &index(PRICES), &[]);
     let rows = [
-        (RISE, "A haircut is $30.", AFTER, Some("$32")),
-        (RISE, "A haircut is $35.", AFTER, Some("$32")),
-        (RISE, "From February 1 a haircut is $35.", AFTER, Some("$32")),
-        (RISE, "From February 1 a haircut is $35.", BEFORE, Some("$32")),
-        (RISE, "From February 1 a haircut is $30.", BEFORE, Some("$32")),
-        (RISE, "A haircut is $30.", BEFORE, None),
-        (RISE, "A haircut is $30 until January 31.", BEFORE, None),
-        (RISE, "A haircut is $30. From February 1 it is $32.", BEFORE, None),
-        (RISE, "A haircut is still $30, so book before February 1.", BEFORE, None),
-        (RISE, "Get a haircut for $30 before the price goes up on February 1.", BEFORE, None),
-        (RISE, "A haircut is $32.", AFTER, None),
-        (RISE, "A haircut was $30, now $32.", AFTER, None),
-        (RISE, "A haircut is now $32, up from $30.", AFTER, None),
-        (RISE, "A shave is $30.", AFTER, None),
-        (RISE, "A kids haircut is $30.", AFTER, None),
-        (RISE, RISE, BEFORE, None),
-        (RISE, RISE, AFTER, None),
-        ("From February 1 a haircut drops from $40 to $25.", "A haircut is $40.", AFTER, Some("$25")),
-        ("From February 1 a haircut goes up from $30 to $45.", "A haircut is $30.", AFTER, Some("$45")),
-        ("From February 1 haircuts go from $30 to $60.", "A haircut is $30.", AFTER, None),
-        ("From February 1 haircuts range from $30 to $35.", "A haircut is $30.", AFTER, None),
-        ("From February 1 a haircut costs from $30 to $35.", "A haircut is $30.", AFTER, None),
-        ("From February 1 a haircut is $30 or $32.", "A haircut is $30.", AFTER, None),
-        (de, "Der Haarschnitt kostet 30 €.", AFTER, Some("32 €")),
-        (de, "Der Haarschnitt kostet 30 €.", BEFORE, None),
-        (de, "Der Haarschnitt kostet 32 € statt 30 €.", AFTER, None),
-        ("Ab dem 1. Februar kostet der Haarschnitt von 30 € bis 35 €.", "Der Haarschnitt kostet 30 €.", AFTER, None),
-        (es, "El corte de pelo cuesta 30 €.", AFTER, Some("32 €")),
-        (es, "El corte de pelo cuesta 30 €.", BEFORE, None),
-        (es, "El corte de pelo costaba 30 €, ahora cuesta 32 €.", AFTER, None),
-        (es, "El afeitado cuesta 30 €.", AFTER, None),
-        (fr, "La coupe homme coûte 30 €.", AFTER, Some("32 €")),
-        (fr, "La coupe homme coûte 32 €.", AFTER, None),
-        (fr, "La coupe enfant coûte 30 €.", AFTER, None),
-        (pt, "O corte de cabelo custa R$ 30.", AFTER, Some("R$ 32")),
-        (pt, "O corte de cabelo custa R$ 32.", AFTER, None),
+        ("A haircut is $30.", AFTER, Some("$32")),
+        ("A haircut is $35.", AFTER, Some("$32")),
+        ("From February 1 a haircut is $35.", AFTER, Some("$32")),
+        ("From February 1 a haircut is $35.", BEFORE, Some("$32")),
+        ("From February 1 a haircut is $30.", BEFORE, Some("$32")),
+        ("A haircut is $30.", BEFORE, None),
+        ("A haircut is $30 until January 31.", BEFORE, None),
+        ("A haircut is $30. From February 1 it is $32.", BEFORE, None),
+        ("A haircut is still $30, so book before February 1.", BEFORE, None),
+        ("Get a haircut for $30 before the price goes up on February 1.", BEFORE, None),
+        ("A haircut is $32.", AFTER, None),
+        ("A haircut was $30, now $32.", AFTER, None),
+        ("A haircut is now $32, up from $30.", AFTER, None),
+        ("A shave is $30.", AFTER, None),
+        ("A kids haircut is $30.", AFTER, None),
+        (RISE, BEFORE, None),
+        (RISE, AFTER, None),
     ];
-    let wrong = rows.into_iter().filter_map(|(news, post, day, expected)| {
-        let found = Vec::from_iter(lasting(news).conflicts(post, day).into_iter().map(|one| one.expected));
-        let is_right = found == Vec::from_iter(expected.map(|right| Some(right.to_owned())));
-        (!is_right).then(|| format!("{news} / {post} on {day}: {found:?}"))
-    });
-    assert_eq!(Vec::from_iter(wrong), [""; 0]);
+    let wrong = rows.into_iter().filter(|(post, day, right)| expected(&news, post, *day) != right.as_slice());
+    assert_eq!(Vec::from_iter(wrong), []);
+}
+
+#[test]
+fn the_known_prices_tell_a_change_from_a_range_in_each_language() {
+    // an item, another one, and a note and a post in which OLD and NEW stand for prices
+    let languages = [
+        ("Haircut", "Shave", "From February 1 a haircut goes from OLD to NEW.", "A haircut is OLD."),
+        (
+            "Haarschnitt",
+            "Rasur",
+            "Ab dem 1. Februar geht der Haarschnitt von OLD auf NEW.",
+            "Der Haarschnitt kostet OLD.",
+        ),
+        (
+            "Coupe homme",
+            "Coupe enfant",
+            "À partir du 1er février, la coupe homme passe de OLD à NEW.",
+            "La coupe homme coûte OLD.",
+        ),
+        (
+            "Corte de pelo",
+            "Afeitado",
+            "A partir del 1 de febrero el corte de pelo va de OLD a NEW.",
+            "El corte de pelo cuesta OLD.",
+        ),
+        ("Taglio", "Barba", "Dal 1 febbraio il taglio passa da OLD a NEW.", "Il taglio costa OLD."),
+    ];
+    // the item's listed prices, the note's two, and whether that is a change. The other item costs 20 €
+    let cases = [
+        ("30 €", "30 €", "32 €", true),
+        ("30 €", "30 €", "75 €", true),
+        ("30 €", "30 €", "12 €", true),
+        ("30 €", "30 €", "20 €", true),
+        ("30 € | 35 €", "30 €", "35 €", false),
+        ("32 €", "30 €", "35 €", false),
+        ("35 €", "30 €", "35 €", false),
+        ("30 €", "20 €", "22 €", false),
+    ];
+    let mut wrong = Vec::new();
+    for (item, other, note, post) in languages {
+        for (listed, old, new, is_change) in cases {
+            let rows = listed.split(" | ").map(|price| format!("{item}: {price}"));
+            let list = Vec::from_iter(rows.chain([format!("{other}: 20 €"), "Henna: 60 €".to_owned()])).join("\n");
+            let note = note.replace("OLD", old).replace("NEW", new);
+            let news = lasting(&note, &index(&list), &[]);
+            let found = |price: &str, day: Date| expected(&news, &post.replace("OLD", price), day);
+            let all = [found(old, AFTER), found(old, BEFORE), found(new, AFTER)];
+            if all != [Vec::from_iter(is_change.then(|| new.to_owned())), Vec::new(), Vec::new()] {
+                wrong.push(format!("{note} with {listed}: {all:?}"));
+            }
+        }
+    }
+    assert_eq!(wrong, [""; 0]);
+}
+
+#[test]
+fn two_prices_change_nothing_unless_the_first_is_the_items_own() {
+    let rows = [
+        ("", RISE),
+        ("Haircut: from $30\nShave: $20\nColour: $60", RISE),
+        (PRICES, "From February 1 a haircut is $30 or $32."),
+        (PRICES, "From February 1 a haircut is $30 instead of $28."),
+        (PRICES, "From February 1 a kids haircut goes from $30 to $32."),
+        (PRICES, "From February 1 a gift card goes from $30 to $32."),
+        (PRICES, "From February 1 a haircut is $30 and a massage is $32."),
+    ];
+    let warns = |(list, note): &(&str, &str)| {
+        !expected(&lasting(note, &index(list), &[]), "A haircut is $30.", AFTER).is_empty()
+    };
+    assert_eq!(Vec::from_iter(rows.into_iter().filter(warns)), []);
+}
+
+#[test]
+fn earlier_news_and_an_edited_list_know_a_price_too() {
+    let known = index(PRICES);
+    let second = "From February 1 a haircut goes from $32 to $36.";
+    let first = lasting(RISE, &known, &[]);
+    assert_eq!(expected(&lasting(second, &known, &[&first]), "A haircut is $32.", AFTER), ["$36"]);
+    assert_eq!(expected(&lasting(second, &known, &[]), "A haircut is $32.", AFTER), [""; 0]);
+
+    let text = PRICES.replace("$30", "$32");
+    let replaced = facts::replaced_values(facts::Source { text: PRICES, ..facts::Source::default() }, &text);
+    let edited = Index::new(&[facts::Source { text: &text, replaced: &replaced, ..facts::Source::default() }]);
+    assert_eq!(expected(&lasting(RISE, &edited, &[]), "A haircut is $30.", AFTER), ["$32"]);
 }
 
 #[test]
 fn the_new_price_may_take_the_old_ones_place_once_it_holds() {
-    let news = lasting(RISE);
+    let news = lasting(RISE, &index(PRICES), &[]);
     let allows = |day: Date| news.allows_fix("A haircut is $30.", day, "$30", "$32");
     assert_eq!([BEFORE, AFTER].map(allows), [false, true]);
     assert!(!news.allows_fix("A haircut is $32.", AFTER, "$32", "$30"));
@@ -128,4 +200,9 @@ fn a_post_that_says_open_of_a_closed_day_is_found_whatever_leads_to_the_day() {
     ];
     let is_found = |post: &str| !news.conflicts(post, date(2030, 1, 16)).is_empty();
     assert_eq!(Vec::from_iter(rows.into_iter().filter(|(post, expected)| is_found(post) != *expected)), []);
+
+    // only a date makes it certain enough to hold the post
+    let held_for = |post: &str| news.conflicts(post, date(2030, 1, 17))[0].closed_date;
+    let posts = [rows[0].0, rows[2].0, "We are open on Monday."];
+    assert_eq!(posts.map(held_for), [Some(closed), Some(closed), None]);
 }
