@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, btree_map};
 
 use assistant::week::findings::differing;
+use assistant::week::is_repeat;
 use assistant::week::recheck::{distinct, overlap, shows, stands, words_of, wrong_weekdays};
 use contract::ApiError;
 use contract::assistant::Problem;
@@ -94,10 +95,11 @@ impl Doubts {
             let chosen = languages_on(engine, entry.persona, day).await?;
             problems.retain(|problem| !matches!(problem, Problem::Language { found, .. } if chosen.contains(found)));
         }
-        if problems.iter().any(|problem| matches!(problem, Problem::TooSimilar { .. })) {
+        if problems.iter().any(is_likeness) {
             let all = background.recent.get_or_try_init(|| recent(engine, Some(entry.persona))).await?;
-            let others = Vec::from_iter(all.iter().filter(|other| other.post.id != entry.post.id));
-            problems.retain(|problem| !repeats_only_discarded(problem, &others));
+            if repeats_only_discarded(entry, all) {
+                problems.retain(|problem| !is_likeness(problem));
+            }
         }
         let draft = Current { entry, texts: Vec::from_iter(shown::texts(&entry.post.draft, files)) };
 
@@ -142,16 +144,18 @@ impl Doubts {
     }
 }
 
-/// Whether the problem is a likeness to a draft that has been discarded since. It names that by the start of its text or title.
-fn repeats_only_discarded(problem: &Problem, others: &[&Entry]) -> bool {
-    let Problem::TooSimilar { to } = problem else { return false };
-    let start = to.trim_end_matches('…');
-    let is_named =
-        |other: &&Entry| other.proposal.text.starts_with(start) || other.proposal.topic.source.title.starts_with(start);
-    let named: Vec<&Entry> = others.iter().copied().filter(is_named).collect();
-    // a draft with the same problem was another repeat, and not the original
-    named.iter().all(|other| other.is_discarded())
-        && named.iter().any(|other| !other.proposal.problems.contains(problem))
+const fn is_likeness(problem: &Problem) -> bool {
+    matches!(problem, Problem::TooSimilar { .. })
+}
+
+/// Whether the drafts among `all` whose words or topic it repeats have been discarded since.
+fn repeats_only_discarded(entry: &Entry, all: &[Entry]) -> bool {
+    let own = (entry.proposal.text.as_str(), &entry.proposal.topic);
+    let mut alike = Vec::from_iter(all.iter().filter(|other| other.post.id != entry.post.id));
+    alike.retain(|other| is_repeat(own, (other.proposal.text.as_str(), &other.proposal.topic)));
+    // a draft with such a problem was another repeat, and not the original
+    alike.iter().all(|other| other.is_discarded())
+        && alike.iter().any(|other| !other.proposal.problems.iter().any(is_likeness))
 }
 
 pub(super) const fn contradiction_of(warning: &PlanWarning) -> Option<&Contradiction> {

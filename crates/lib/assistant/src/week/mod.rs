@@ -52,6 +52,7 @@ pub use self::answer::{Plan, Post, Unreadable};
 pub use self::brief::{corrections, follow_up};
 pub use self::check::{Checked, Checker};
 pub use self::layout::Version;
+pub use self::repeats::is_repeat;
 use crate::Brief;
 
 /// Everything that a writer is told, and that its plan is checked against.

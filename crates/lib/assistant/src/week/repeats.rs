@@ -11,7 +11,7 @@ use jiff::civil::Date;
 use super::support::{spaced, tokens};
 use super::{Post, Week};
 use crate::topics::last_day;
-use crate::words::cut;
+use crate::words::{cut, is_near_copy};
 
 /// Starts the mark after a line that has a post.
 pub(super) const USED: &str = "[used ";
@@ -42,6 +42,34 @@ fn runs(text: &str) -> HashSet<String> {
 
 fn days_apart(one: Date, other: Date) -> i32 {
     one.until(other).map_or(i32::MAX, |span| span.get_days().abs())
+}
+
+fn keywords(text: &str, language: Option<&str>) -> HashSet<String> {
+    let stems = meaning::keywords(text, language).into_iter().map(|(_, stem)| stem);
+    stems.filter(|stem| stem.len() >= KEYWORD_MIN).collect()
+}
+
+/// Advice is, since its quotations only tie it to the business.
+fn is_known_by_title(topic: &Topic, earlier: &Topic) -> bool {
+    (topic.is_general || earlier.is_general) && !earlier.is_own()
+}
+
+/// Whether they share three quarters of their titles' keywords.
+fn has_same_title(topic: &Topic, earlier: &Topic, language: Option<&str>) -> bool {
+    let [ours, theirs] = [topic, earlier].map(|one| keywords(&one.source.title, language));
+    !ours.is_empty() && 4 * ours.intersection(&theirs).count() >= 3 * ours.union(&theirs).count()
+}
+
+/// Whether a post has the words or the topic of another, whatever their days. The parts of a promotion share their topic.
+pub fn is_repeat((text, topic): (&str, &Topic), (other_text, other): (&str, &Topic)) -> bool {
+    let has_its_topic = || {
+        if is_known_by_title(topic, other) {
+            return has_same_title(topic, other, None);
+        }
+        let ours = runs(&topic.source.text);
+        2 * ours.intersection(&runs(&other.source.text)).count() > ours.len()
+    };
+    is_near_copy(text, other_text) || (topic.part.is_none() && has_its_topic())
 }
 
 /// The last day on which each run of words was posted.
@@ -116,9 +144,8 @@ impl Week {
             || self.idea_of(post).is_some_and(|idea| idea.suggestion.kind == IdeaKind::Again);
         let is_same = |(then, other): &&(Date, Topic)| {
             let apart = days_apart(*then, day);
-            // advice is known by its title, since its quotations only tie it to the business
-            if (topic.is_general || other.is_general) && !other.is_own() {
-                return apart < FORGOTTEN_DAYS && self.has_same_title(topic, other);
+            if is_known_by_title(topic, other) {
+                return apart < FORGOTTEN_DAYS && has_same_title(topic, other, self.language());
             }
             let is_near =
                 apart < OFFER_REST_DAYS || (apart < REST_DAYS && !(sells && self.has_new_angle(topic, other)));
@@ -128,17 +155,13 @@ impl Week {
         Some(Problem::TooSimilar { to: cut(&other.source.title, 50) })
     }
 
-    /// Whether they share three quarters of their titles' keywords.
-    fn has_same_title(&self, topic: &Topic, earlier: &Topic) -> bool {
-        let [ours, theirs] = [topic, earlier].map(|one| self.keywords(&one.source.title));
-        !ours.is_empty() && 4 * ours.intersection(&theirs).count() >= 3 * ours.union(&theirs).count()
-    }
-
     /// Whether its title names something that neither its quotations nor the earlier title do. News has no second angle.
     fn has_new_angle(&self, topic: &Topic, earlier: &Topic) -> bool {
         let known = &self.keywords(&topic.source.text) | &self.keywords(&earlier.source.title);
         let was_news = earlier.is_own() || earlier.item.is_some();
-        !was_news && !self.has_same_title(topic, earlier) && !self.keywords(&topic.source.title).is_subset(&known)
+        !was_news
+            && !has_same_title(topic, earlier, self.language())
+            && !self.keywords(&topic.source.title).is_subset(&known)
     }
 
     /// An overview isn't repeated by a post about one of its items, and one sentence may name two topics. But the owner's own
@@ -164,8 +187,7 @@ impl Week {
     }
 
     fn keywords(&self, text: &str) -> HashSet<String> {
-        let stems = meaning::keywords(text, self.language()).into_iter().map(|(_, stem)| stem);
-        stems.filter(|stem| stem.len() >= KEYWORD_MIN).collect()
+        keywords(text, self.language())
     }
 
     /// The keywords that a topic's title takes from its quotations.

@@ -230,3 +230,16 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn a_repeat_is_known_by_its_whole_text_or_topic_and_not_by_its_first_words() {
+    let opening = "Good morning from all of us at the little salon by the river!";
+    let nails = format!("{opening} We trim and file nails while you wait, with no appointment needed.");
+    let coats = format!("{opening} Long coats get a wash, a careful dry and a brush every Friday.");
+    let own = topic("We trim and file nails while you wait.");
+    let other = topic("We wash and dry coats of every length.");
+    let repeats = |text: &str, topic: &Topic| assistant::week::is_repeat((&nails, &own), (text, topic));
+    assert!(!repeats(&coats, &other));
+    assert!(repeats(&format!("Hello! {nails}"), &other));
+    assert!(repeats("Nails!", &own));
+}
