@@ -192,13 +192,7 @@ pub(crate) async fn edit(runner: &Runner, turn: Turn<'_>, step: &Step) -> Result
             }
             // computers have different fonts, so two would draw different files
             turn.claim().await?;
-            let call = Call {
-                host: runner.host.clone(),
-                engine: runner.engine.clone(),
-                caller: 0,
-                chosen: None,
-                is_only_persona: false,
-            };
+            let call = Call::background(runner.host.clone(), runner.engine.clone());
             let fields = [("headline".to_owned(), words.clone())].into();
             let card = RenderCard { template: Some(template.clone()), fields, ..RenderCard::default() };
             doubt = !engine_cards::add_card(&call, &mut draft, card).await?.warnings.is_empty();

@@ -40,6 +40,12 @@ pub trait Handle<C: Command, In> {
 const PATH_MAX: usize = 200;
 
 impl Call {
+    /// For work that no client asked for. It covers all personas.
+    #[must_use]
+    pub const fn background(host: Host, engine: Arc<Engine>) -> Self {
+        Self { host, engine, caller: 0, chosen: None, is_only_persona: false }
+    }
+
     /// Runs one command as if it had come by its wire name.
     pub fn run<C: Command, In>(&self, command: C) -> Answer<'_, C::Reply>
     where

@@ -33,13 +33,7 @@ pub(crate) async fn prepare(runner: &Runner, turn: Turn<'_>) -> Result<Effect, H
     // counted from when the rule was due, so that a computer that was off until Monday still plans that week
     let due = zone.unwrap_or(TimeZone::UTC).to_datetime(run.item.at).date();
     let from = due.nth_weekday(1, Weekday::Monday).ok();
-    let call = Call {
-        host: runner.host.clone(),
-        engine: runner.engine.clone(),
-        caller: 0,
-        chosen: None,
-        is_only_persona: false,
-    };
+    let call = Call::background(runner.host.clone(), runner.engine.clone());
     let by = has_model(engine, rule.text.persona).await.then_some(DraftedBy::Writer);
     let week = call.run(DraftWeek { persona: rule.text.persona, accounts, from, by, ..DraftWeek::default() }).await?;
     // the next attempt writes the missing posts, as after a computer has woken up without its network

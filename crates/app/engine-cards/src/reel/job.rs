@@ -339,7 +339,7 @@ async fn take_up(host: &Host, engine: &Shared) -> Result<bool, ApiError> {
     if wishes::stored(engine).await?.is_empty() {
         return Ok(false);
     }
-    let call = Call { host: host.clone(), engine: Arc::clone(engine), caller: 0, chosen: None, is_only_persona: false };
+    let call = Call::background(host.clone(), Arc::clone(engine));
     let mut wishes = Wishes::open(engine).await?;
     let mut is_elsewhere = false;
     for wish in wishes.list.clone() {
