@@ -100,7 +100,10 @@ fn each_missing_step_is_named() {
     meta.state().unified.allows_messages = false;
     let account = studio.ask("connect_with_password", login("5"));
     let named = || {
-        let check = studio.ask("check_connection", account.clone()).to_string();
+        let found = studio.ask("check_connection", account.clone());
+        let topics = Vec::from_iter(found["findings"].as_array().unwrap().iter().map(|one| &one["topic"]));
+        assert!(topics.iter().enumerate().all(|(index, topic)| !topics[..index].contains(topic)), "{found:#}");
+        let check = found.to_string();
         let steps = ["expires in", "manage_insights", "Allow access to messages", "Add an S3 bucket", "Generate token"];
         steps.map(|step| check.contains(step))
     };

@@ -142,6 +142,7 @@ fn a_login_without_messages_is_offered_a_sign_in_and_keeps_its_comments_meanwhil
         let check = f.ask("check_connection", json!({ "account": account }));
         let permissions = check["findings"].as_array().unwrap().iter().filter(|one| one["topic"] == "permissions");
         assert_eq!(permissions.count(), 1, "{check:#}");
+        assert_eq!(check.to_string().contains("no further permissions"), check["needs_reconnect"] == false);
         (check["needs_reconnect"] == true, check.to_string().matches("allow messages").count())
     };
     assert_eq!(asks_to_reconnect(), (true, 1));

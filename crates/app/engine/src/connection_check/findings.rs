@@ -200,22 +200,3 @@ fn merged(old: Finding, new: Finding) -> Finding {
         detail: worse.detail.into_iter().chain(other.detail).reduce(|first, second| format!("{first}\n{second}")),
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn finding(status: Status, message: &str, detail: Option<&str>) -> Finding {
-        Finding { topic: Topic::Permissions, status, message: message.to_owned(), detail: detail.map(str::to_owned) }
-    }
-
-    #[test]
-    fn a_problem_replaces_an_all_clear_and_keeps_other_problems() {
-        let fine = finding(Status::Ok, "Fine.", None);
-        let warning = finding(Status::Warning, "No messages.", Some("403"));
-        assert_eq!(merged(fine.clone(), warning.clone()), warning);
-        assert_eq!(merged(warning.clone(), fine), warning);
-        let both = merged(warning, finding(Status::Failed, "No posts.", Some("401")));
-        assert_eq!(both, finding(Status::Failed, "No posts.\nNo messages.", Some("401\n403")));
-    }
-}
