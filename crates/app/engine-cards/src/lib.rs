@@ -32,7 +32,7 @@ pub use self::draw::{alt_text, described_alt_text};
 pub use self::find::{cards_shown_by, cards_shown_by_each};
 pub use self::looks::{main_color, sentence_fonts};
 pub use self::pictures::{Added, draw_sizes};
-pub use self::planned::has_chosen_picture;
+pub use self::planned::is_chosen_for;
 pub use self::recipe::Recipe;
 pub use self::render::{add_card, add_designed_card};
 pub use self::reword::Reworded;

@@ -19,14 +19,15 @@ pub(crate) enum Reason {
     Words,
 }
 
-/// Whether the user chose the picture of the planned draft that has this proposal.
-///
-/// # Errors
-/// The database can't be read.
+/// Whether the user chose the picture for this proposal, and not for one that it replaced.
+pub fn is_chosen_for(chosen: &ChosenPicture, proposal: &Proposal) -> bool {
+    chosen.text == Some(ChosenPicture::text_of(proposal))
+}
+
 #[boxed::boxed]
-pub async fn has_chosen_picture(engine: &Engine, post: PostId, proposal: &Proposal) -> Result<bool, ApiError> {
+async fn has_chosen_picture(engine: &Engine, post: PostId, proposal: &Proposal) -> Result<bool, ApiError> {
     let chosen = engine.document::<ChosenPicture>(ChosenPicture::id_of(post)).await?;
-    Ok(chosen.is_some_and(|chosen| chosen.text.text == Some(ChosenPicture::text_of(proposal))))
+    Ok(chosen.is_some_and(|chosen| is_chosen_for(&chosen.text, proposal)))
 }
 
 /// Adds `current` again for the `changed` draft. Of its earlier copies only the first stays: the list is short, and they would

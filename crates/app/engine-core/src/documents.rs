@@ -1,5 +1,7 @@
 //! Reading and writing documents of any type (`domain::document`). A feature's handlers are thin wrappers around these.
 
+use std::collections::BTreeMap;
+
 use contract::ApiError;
 use contract::program::Saved;
 use domain::automation::Managed;
@@ -34,6 +36,12 @@ impl Engine {
             Some(Record::Document(document)) => document.read(),
             _ => None,
         })
+    }
+
+    /// As [`Engine::document`] for each of these ids, with one query.
+    pub async fn documents_by_id<B: Body>(&self, ids: &[DocumentId]) -> Result<BTreeMap<DocumentId, B>, ApiError> {
+        let stored = self.store.documents_by_id(ids).await.map_err(storage)?;
+        Ok(stored.iter().filter_map(|document| Some((document.id, document.read::<B>()?.text))).collect())
     }
 
     /// Edits the document with this id, or adds one. Returns it as it is stored, and the number that undoes the change.

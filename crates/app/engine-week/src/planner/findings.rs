@@ -9,7 +9,7 @@ use engine_core::engine::Engine;
 
 use super::stored::Entry;
 
-pub(super) async fn notes(engine: &Engine, post: PostId) -> Result<Vec<Note>, ApiError> {
+async fn notes(engine: &Engine, post: PostId) -> Result<Vec<Note>, ApiError> {
     let stored = engine.document::<DraftChecks>(DraftChecks::id_of(post)).await?;
     Ok(stored.map(|stored| stored.text.notes).unwrap_or_default())
 }

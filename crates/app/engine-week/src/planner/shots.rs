@@ -16,7 +16,7 @@ use domain::id::{DocumentId, MediaId, PersonaId};
 use domain::job::{DAY_S, plus};
 use domain::media::MediaText;
 use domain::post::PostStatus;
-use engine_cards::cards_shown_by;
+use engine_cards::cards_shown_by_each;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::{bad_field, storage};
@@ -78,11 +78,9 @@ async fn coming(engine: &Engine, persona: PersonaId) -> Result<Vec<Entry>, ApiEr
 }
 
 /// It has no picture, or only cards without a photo.
-async fn lacks_photo(engine: &Engine, entry: &Entry) -> Result<bool, ApiError> {
-    let files = entry.post.draft.images();
-    let mut cards = cards_shown_by(engine, &files).await?;
-    cards.retain(|found| found.card.text.slides.iter().all(|slide| slide.photo.is_none()));
-    Ok(files.is_subset(&cards.iter().flat_map(FoundCard::files).collect::<BTreeSet<_>>()))
+fn lacks_photo(files: &BTreeSet<MediaId>, cards: &[FoundCard]) -> bool {
+    let plain = cards.iter().filter(|found| found.card.text.slides.iter().all(|slide| slide.photo.is_none()));
+    files.is_subset(&plain.flat_map(FoundCard::files).collect::<BTreeSet<_>>())
 }
 
 fn for_any_business(engine: &Engine) -> [Shot; 12] {
@@ -142,13 +140,21 @@ impl Shots {
         let all = engine.documents::<PhotoToTake>().await?.into_iter();
         let stored: Stored = all.filter(|one| one.text.persona == Some(persona)).map(|one| (one.id, one)).collect();
         let entries = coming(engine, persona).await?;
-        let mut of_posts = Vec::new();
+        let mut unsettled = Vec::new();
         for entry in &entries {
             let Some(shot) = entry.proposal.topic.shot.clone() else { continue };
             let blank =
                 PhotoToTake { persona: Some(persona), post: Some(entry.post.id), shot, ..PhotoToTake::default() };
             let record = stored_or(&stored, blank);
-            if record.settled_at.is_none() && lacks_photo(engine, entry).await? {
+            if record.settled_at.is_none() {
+                unsettled.push((entry, record));
+            }
+        }
+        let files = Vec::from_iter(unsettled.iter().map(|(entry, _)| entry.post.draft.images()));
+        let cards = cards_shown_by_each(engine, &files).await?;
+        let mut of_posts = Vec::new();
+        for ((entry, record), (files, cards)) in unsettled.into_iter().zip(files.iter().zip(&cards)) {
+            if lacks_photo(files, cards) {
                 of_posts.extend(Listed::new(record, Some(entry), None));
             }
         }

@@ -9,7 +9,7 @@ use contract::program::Language;
 use domain::document::campaign::Campaign;
 use domain::document::chosen_picture::ChosenPicture;
 use domain::document::client_decisions::ClientDecisions;
-use domain::document::draft_checks::{Finding, Note};
+use domain::document::draft_checks::{DraftChecks, Finding, Note};
 use domain::document::planned_draft::{Format, PictureKind, PlannedDraft, Proposal, Topic};
 use domain::document::post_story::PostStory;
 use domain::document::post_wish::Rewrite;
@@ -29,7 +29,7 @@ use engine_insights::best_times::format_label;
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 
-use super::{findings, reel};
+use super::reel;
 
 const TIMES: &str = "SELECT DISTINCT data ->> '$.body.when.local' FROM document INDEXED BY planned_draft_by_time \
     WHERE type = 'planned_draft' AND deleted = 0 AND data ->> '$.body.persona' = ?1";
@@ -324,18 +324,43 @@ async fn with_posts(engine: &Engine, documents: Vec<Typed<PlannedDraft>>) -> Res
             entry.story_of = link.and_then(|link| link.text.post);
         }
         if entry.is_open() {
-            entry.has_chosen_picture = engine_cards::has_chosen_picture(engine, entry.post.id, &entry.proposal).await?;
-            let decisions = engine.document::<ClientDecisions>(ClientDecisions::id_of(entry.post.id, entry.persona));
-            entry.was_sent = decisions.await?.is_some_and(|decisions| !decisions.text.entries.is_empty());
-            let reserved = engine.document::<ReservedDraft>(ReservedDraft::id_of(entry.post.id)).await?;
-            entry.reserved = reserved.map(|reserved| reserved.text);
             entry.is_renamed = is_renamed(engine, entry).await?;
         }
-        if !entry.post.deleted && entry.post.status != PostStatus::Published {
-            entry.notes = findings::notes(engine, entry.post.id).await?;
-        }
     }
+    add_marks(engine, &mut entries).await?;
     Ok(entries)
+}
+
+/// Reads the documents beside the unpublished ones, with one query for each type.
+#[boxed::boxed]
+async fn add_marks(engine: &Engine, entries: &mut [Entry]) -> Result<(), ApiError> {
+    let mut open = Vec::from_iter(entries.iter_mut().filter(|entry| entry.is_open()));
+    let picture_ids = Vec::from_iter(open.iter().map(|entry| ChosenPicture::id_of(entry.post.id)));
+    let decision_ids = Vec::from_iter(open.iter().map(|entry| ClientDecisions::id_of(entry.post.id, entry.persona)));
+    let reserved_ids = Vec::from_iter(open.iter().map(|entry| ReservedDraft::id_of(entry.post.id)));
+    let pictures = engine.documents_by_id::<ChosenPicture>(&picture_ids).await?;
+    let decisions = engine.documents_by_id::<ClientDecisions>(&decision_ids).await?;
+    let mut reserved = engine.documents_by_id::<ReservedDraft>(&reserved_ids).await?;
+    for (entry, id) in open.iter_mut().zip(&picture_ids) {
+        entry.has_chosen_picture =
+            pictures.get(id).is_some_and(|one| engine_cards::is_chosen_for(one, &entry.proposal));
+    }
+    for (entry, id) in open.iter_mut().zip(&decision_ids) {
+        entry.was_sent = decisions.get(id).is_some_and(|one| !one.entries.is_empty());
+    }
+    for (entry, id) in open.into_iter().zip(&reserved_ids) {
+        entry.reserved = reserved.remove(id);
+    }
+
+    let unpublished = Vec::from_iter(
+        entries.iter_mut().filter(|entry| !entry.post.deleted && entry.post.status != PostStatus::Published),
+    );
+    let check_ids = Vec::from_iter(unpublished.iter().map(|entry| DraftChecks::id_of(entry.post.id)));
+    let mut checks = engine.documents_by_id::<DraftChecks>(&check_ids).await?;
+    for (entry, id) in unpublished.into_iter().zip(&check_ids) {
+        entry.notes = checks.remove(id).map(|one| one.notes).unwrap_or_default();
+    }
+    Ok(())
 }
 
 /// Those that are planned for this day or later, by time, whatever became of them. A post's Story is left out: it only
