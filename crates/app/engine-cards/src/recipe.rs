@@ -47,9 +47,17 @@ impl Recipe {
     /// A card that was drawn without a look gets the nearest one, and counts as out of date.
     pub(crate) async fn of(engine: &Engine, card: Typed<ImageCard>) -> Result<Self, ApiError> {
         let stored = engine.document::<CardDesign>(CardDesign::id_of(card.id)).await?;
-        let card = card.text;
+        Self::with_design(engine, card.text, stored.map(|stored| stored.text)).await
+    }
+
+    /// As [`Self::of`], with a design that was read already.
+    pub(crate) async fn with_design(
+        engine: &Engine,
+        card: ImageCard,
+        stored: Option<CardDesign>,
+    ) -> Result<Self, ApiError> {
         if let Some(stored) = stored.filter(|_| card.style == card.style.hidden()) {
-            let mut design = CardDesign { card: None, ..stored.text };
+            let mut design = CardDesign { card: None, ..stored };
             design.designs.resize(card.slides.len(), Design::default());
             return Ok(Self { card, design });
         }

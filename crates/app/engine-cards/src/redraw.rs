@@ -3,22 +3,26 @@
 use std::collections::BTreeSet;
 
 use contract::ApiError;
+use contract::image_cards::FoundCard;
 use contract::looks::{CardsRedrawn, CardsToRedraw, ListCardsToRedraw, RedrawCards};
+use domain::document::card_design::CardDesign;
 use domain::document::client_decisions::ClientState;
 use domain::document::reel::Reel;
 use domain::id::{MediaId, PersonaId, PostId};
 use domain::image_cards::Style;
+use domain::looks::Look;
 use domain::post::{Draft, Post, PostStatus};
 use engine_core::dispatch::{Call, handler};
 use engine_core::errors::storage;
 use engine_delivery::clients::Clients;
 
+use crate::brand::Branding;
 use crate::planned::Reason;
-use crate::recipe::brand_hash;
+use crate::recipe::{Recipe, brand_hash};
 use crate::reel::{self, Wish};
 use crate::render::Destination;
 use crate::swap::{Shown, Swap, Swapped, images};
-use crate::{brand, cards_shown_by, looks};
+use crate::{brand, cards_shown_by_each, looks};
 
 /// What a post shows that is the call's persona's, and has another look or brand than it has now.
 struct Outdated {
@@ -32,14 +36,17 @@ impl Outdated {
     }
 }
 
+fn is_current(reel: &Reel, branding: &Branding, look: Look) -> bool {
+    reel.look == look && reel.brand == Some(brand_hash(branding, Style::default()))
+}
+
 async fn outdated(call: &Call, draft: &Draft) -> Result<Outdated, ApiError> {
     let branding = brand::of(call).await?;
     let look = looks::of(call).await?;
     let mut cards = Shown::in_draft(&call.engine, draft).await?;
     cards.retain(|card| card.recipe.card.persona == call.persona() && !card.recipe.is_current(&branding, look));
-    let brand = Some(brand_hash(&branding, Style::default()));
     let mut reels = reel::all_shown_by(&call.engine, draft).await?;
-    reels.retain(|reel| reel.persona == call.persona() && (reel.look, reel.brand) != (look, brand));
+    reels.retain(|reel| reel.persona == call.persona() && !is_current(reel, &branding, look));
     Ok(Outdated { cards, reels })
 }
 
@@ -63,18 +70,37 @@ pub(crate) async fn outdated_cards(call: &Call, swap: &mut Swap) -> Result<(), A
     Ok(())
 }
 
-/// The unpublished posts that show one of the persona's cards or Reels.
-async fn posts_with_cards(call: &Call, persona: PersonaId) -> Result<Vec<Post>, ApiError> {
-    let mut posts = call.engine.store.unpublished_posts().await.map_err(storage)?;
-    posts.retain(|post| !post.deleted && post.id.is_original() && post.draft.persona.is_none_or(|own| own == persona));
-    let files: BTreeSet<MediaId> = posts.iter().flat_map(|post| images(&post.draft)).map(|image| image.media).collect();
-    let mut cards = cards_shown_by(&call.engine, &files).await?;
-    cards.retain(|found| found.card.text.persona == Some(persona));
-    let mut pictures: BTreeSet<MediaId> = cards.iter().flat_map(|found| &found.shown).map(|(file, _)| *file).collect();
-    let reels = reel::of_files(&call.engine, &Vec::from_iter(files)).await?;
-    pictures.extend(reels.iter().filter(|reel| reel.persona == Some(persona)).filter_map(|reel| reel.video));
-    posts.retain(|post| images(&post.draft).any(|image| pictures.contains(&image.media)));
-    Ok(posts)
+/// The unpublished posts that show one of the persona's outdated cards or Reels. The call is for that persona.
+#[boxed::boxed]
+async fn outdated_posts(call: &Call, persona: PersonaId) -> Result<Vec<Post>, ApiError> {
+    let engine = &*call.engine;
+    let mut posts = engine.store.unpublished_with_drawn_files(persona).await.map_err(storage)?;
+    posts.retain(|post| post.id.is_original());
+    if posts.is_empty() {
+        return Ok(posts);
+    }
+    let branding = brand::of(call).await?;
+    let look = looks::of(call).await?;
+    let files: Vec<BTreeSet<MediaId>> =
+        posts.iter().map(|post| images(&post.draft).map(|image| image.media).collect()).collect();
+    let cards = cards_shown_by_each(engine, &files).await?;
+    let design_ids = Vec::from_iter(cards.iter().flatten().map(|found| CardDesign::id_of(found.card.id)));
+    let designs = engine.documents_by_id::<CardDesign>(&design_ids).await?;
+    let all_files = Vec::from_iter(files.iter().flatten().copied());
+    let mut reels = reel::of_files(engine, &all_files).await?;
+    reels.retain(|reel| reel.persona == Some(persona) && !is_current(reel, &branding, look));
+    let mut listed = Vec::new();
+    for ((post, files), cards) in posts.into_iter().zip(files).zip(cards) {
+        let mut is_outdated = reels.iter().any(|reel| reel.video.is_some_and(|video| files.contains(&video)));
+        for FoundCard { card, .. } in cards {
+            if card.text.persona == Some(persona) {
+                let design = designs.get(&CardDesign::id_of(card.id)).cloned();
+                is_outdated |= !Recipe::with_design(engine, card.text, design).await?.is_current(&branding, look);
+            }
+        }
+        listed.extend(is_outdated.then_some(post));
+    }
+    Ok(listed)
 }
 
 /// What an edit would do to a post.
@@ -112,10 +138,7 @@ async fn standing(call: &Call, post: &Post) -> Result<Standing, ApiError> {
 async fn list_cards_to_redraw(call: &Call, command: ListCardsToRedraw) -> Result<CardsToRedraw, ApiError> {
     let call = &call.for_persona(Some(command.persona)).await?;
     let mut list = CardsToRedraw::default();
-    for post in posts_with_cards(call, command.persona).await? {
-        if outdated(call, &post.draft).await?.is_empty() {
-            continue;
-        }
+    for post in outdated_posts(call, command.persona).await? {
         let standing = standing(call, &post).await?;
         if standing == Standing::Untouchable {
             list.skipped.push(post.id);
@@ -165,7 +188,7 @@ async fn redraw(call: &Call, id: PostId, done: &mut CardsRedrawn) -> Result<(), 
 #[handler]
 async fn redraw_cards(call: &Call, command: RedrawCards) -> Result<CardsRedrawn, ApiError> {
     let call = &call.for_persona(Some(command.persona)).await?;
-    let mut posts = posts_with_cards(call, command.persona).await?;
+    let mut posts = outdated_posts(call, command.persona).await?;
     posts.retain(|post| command.posts.as_ref().is_none_or(|wanted| wanted.contains(&post.id)));
     let mut done = CardsRedrawn::default();
     for post in posts {

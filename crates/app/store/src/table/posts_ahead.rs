@@ -15,6 +15,12 @@ macro_rules! is_ahead {
     };
 }
 
+/// With the index of statuses, no published post's row is read.
+const WITH_DRAWN_FILES: &str = "INDEXED BY post_by_status WHERE deleted = 0 AND status <> 'published' \
+    AND (persona IS NULL OR persona = ?1) AND EXISTS (SELECT 1 FROM post_media u CROSS JOIN media f ON f.id = u.media \
+      CROSS JOIN document_media m ON m.media IN (f.id, f.data ->> '$.made_from.media') CROSS JOIN document d ON d.id = m.document \
+      WHERE u.post = post.id AND d.type IN ('image_card', 'reel') AND d.deleted = 0) ORDER BY due_sort, id";
+
 impl Store {
     /// Marks this moment for [`Store::changed_posts_ahead`]. Read it before the posts, so that no change falls between.
     ///
@@ -49,6 +55,15 @@ impl Store {
             vec![persona.map(|id| id.to_string()).into(), since.into(), to_json(post::TABLE, "", &also)?.into()];
         self.select(post::TABLE, clauses, values).await
     }
+
+    /// The unpublished posts of this persona or of none that show a file of a card or a Reel, or a crop of one; soonest first.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    #[boxed::boxed]
+    pub async fn unpublished_with_drawn_files(&self, persona: PersonaId) -> Result<Vec<Post>, StoreError> {
+        self.select(post::TABLE, WITH_DRAWN_FILES, vec![persona.to_string().into()]).await
+    }
 }
 
 #[cfg(test)]
@@ -58,7 +73,31 @@ mod tests {
     use sea_orm::{DbBackend, Statement};
 
     use super::*;
-    use crate::tests::{Laptop, now, planned, post_id};
+    use crate::tests::{Laptop, now, persona_id, planned, post_id};
+
+    #[tokio::test]
+    async fn only_unpublished_posts_with_drawn_files_are_read() {
+        let laptop = Laptop::new();
+        let store = laptop.open().await;
+        let posts = [
+            (1, PostStatus::Scheduled, "whole"),
+            (2, PostStatus::Scheduled, "crop"),
+            (3, PostStatus::Scheduled, "photo"),
+            (4, PostStatus::Published, "whole"),
+        ];
+        store.put(posts.map(|(n, status, _)| Record::Post(Post { status, ..planned(n, "rye", now(), &[1]) }))).await;
+        let shown = posts.map(|(n, _, file)| format!("INSERT INTO post_media VALUES ('{}', '{file}')", post_id(n)));
+        let files = [
+            "INSERT INTO media VALUES ('whole', '', 1, 1, 1, 1, '{}', 0), ('photo', '', 1, 1, 1, 1, '{}', 0)",
+            r#"INSERT INTO media VALUES ('crop', '', 1, 1, 1, 1, '{"made_from":{"media":"whole"}}', 0)"#,
+            r#"INSERT INTO document VALUES ('a', 'image_card', 0, 1, '{"body":{"media":["whole"]}}')"#,
+        ];
+        for sql in shown.iter().map(String::as_str).chain(files) {
+            store.execute(Statement::from_string(DbBackend::Sqlite, sql)).await.unwrap();
+        }
+        let found = store.unpublished_with_drawn_files(persona_id(1)).await.unwrap();
+        assert_eq!(Vec::from_iter(found.iter().map(|post| post.id)), [post_id(1), post_id(2)]);
+    }
 
     #[tokio::test]
     async fn a_post_changes_with_its_files_and_their_words() {
