@@ -73,11 +73,15 @@ fn required(account: &Account) -> Vec<String> {
 async fn get_week_reels(call: &Call, command: GetWeekReels) -> Result<WeekReels, ApiError> {
     let engine = &*call.engine;
     let persona = persona_of(call, command.persona).await?;
+    let accounts = engine.accounts().await?;
+    if !accounts.values().any(has_questions) && Hint::read(engine).await?.post.is_none() {
+        return Ok(WeekReels { questions: Vec::new(), lacks_ffmpeg: None });
+    }
     let entries = stored::listed(engine, Some(persona)).await?;
     // an answer changes the drafts, which a running render would then have to leave alone
     let rendering = rendering(engine).await?;
     let is_busy = entries.iter().any(|entry| rendering.contains(&entry.post.id));
-    let questions = if is_busy { Vec::new() } else { questions(&entries, &engine.accounts().await?) };
+    let questions = if is_busy { Vec::new() } else { questions(&entries, &accounts) };
     Ok(WeekReels { questions, lacks_ffmpeg: lacks_ffmpeg(call, &entries).await? })
 }
 
