@@ -65,7 +65,8 @@ fn a_changed_price_finds_exactly_the_two_scheduled_posts_that_name_the_old_one()
     until_is("the posts on Today", &json!(["Fresh bread", "Weekend"]), PATIENCE, listed);
     window.shot("facts-today");
     window.find("//*[@id='outdated-posts']//a").click();
-    window.find("//aside//*[@class='contradiction'][.//mark='€6.50'][contains(., 'A sourdough loaf costs 7 EUR.')]");
+    window.find("//*[@id='outdated-hold']");
+    window.find("//*[@class='contradiction'][.//mark='€6.50'][contains(., 'A sourdough loaf costs 7 EUR.')]");
     window.shot("facts-compose");
     window.find("//textarea").click();
     window.press(&[key::CONTROL, "a"]);

@@ -144,6 +144,9 @@ pub struct FactWarningsProps {
     /// When it goes out, if the post's own time may be out of date.
     #[prop_or_default]
     pub day: Option<Date>,
+    /// A banner beside it lists the contradictions that hold the post.
+    #[prop_or_default]
+    pub has_banner: bool,
 }
 
 /// Checks a draft at once, and again after each pause in typing. It blocks nothing.
@@ -156,7 +159,7 @@ pub fn FactWarnings(props: &FactWarningsProps) -> Html {
         let timer = Timeout::new(DEBOUNCE_MS, move || set.set(request(&draft)));
         move || drop(timer)
     });
-    html! { <Checked request={(*checked).clone()} post={props.post} day={props.day} /> }
+    html! { <Checked request={(*checked).clone()} post={props.post} day={props.day} has_banner={props.has_banner} /> }
 }
 
 /// Without a persona there are no facts.
@@ -169,13 +172,14 @@ struct CheckedProps {
     request: Option<Rc<Draft>>,
     post: Option<PostId>,
     day: Option<Date>,
+    has_banner: bool,
 }
 
 /// A component of its own, so that a keystroke doesn't draw it.
 #[component]
 fn Checked(props: &CheckedProps) -> Html {
     let texts = use_texts();
-    let held = use_held(props.post);
+    let held = use_held(props.post.filter(|_| props.has_banner));
     let draft = props.request.as_deref();
     let media = draft.map(Draft::images).filter(|media| !media.is_empty());
     let files = use_query_if(media.clone().map(|media| GetFileTexts { media })).data;
@@ -192,7 +196,6 @@ fn Checked(props: &CheckedProps) -> Html {
     let (in_captions, rest): (Vec<_>, Vec<_>) = found.partition(|one| captions > 0 && one.start >= typed + cards);
     let (on_cards, in_text): (Vec<_>, Vec<_>) = rest.into_iter().partition(|one| cards > 0 && one.start >= typed);
     html! {
-        // the editor's banner explains a hold
         if held.is_none() && (!in_text.is_empty() || !on_cards.is_empty() || !in_captions.is_empty()) {
             <Notice tone={NoticeTone::Warn}>
                 if !in_text.is_empty() { { contradictions(&in_text, texts) } }

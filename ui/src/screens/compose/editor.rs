@@ -450,7 +450,7 @@ pub fn Editor(props: &Props) -> Html {
                         if !props.jobs.is_empty() { <Deliveries {status} jobs={props.jobs.clone()} accounts={props.accounts.clone()} draft={draft.clone()} /> }
                         if let Some(post) = post.filter(|_| props.jobs.iter().any(|job| job.state == JobState::Published)) { <PostResults {post} /> }
                         if let Some(post) = post.filter(|_| !props.jobs.is_empty()) { <RepostsBox {post} /> }
-                        if !is_locked(status) { <FactWarnings draft={draft.clone()} {post} day={props.schedule.as_ref().map(|schedule| schedule.local.date())} /> }
+                        if !is_locked(status) { <FactWarnings draft={draft.clone()} {post} has_banner={props.held} day={props.schedule.as_ref().map(|schedule| schedule.local.date())} /> }
                         if !locked {
                             <MentionsBox draft={draft.clone()} accounts={targets.clone()} on_edit={hands.edit.clone()} />
                             <super::short_links::ShortLinksBox draft={draft.clone()} accounts={targets.clone()} on_edit={hands.edit.clone()} />
