@@ -135,7 +135,7 @@ fn google_a_post_a_review_and_a_booking_end_in_a_report_with_the_services_number
     }
     for count in counted(&zernio, 30..60) {
         // the period before may happen to be a month
-        let is_there = ["on", "in"].iter().any(|words| report.contains(&format!(" {count} {words} ")));
+        let is_there = [format!(" {count} ("), format!(" {count} in ")].iter().any(|words| report.contains(words));
         assert!(is_there, "{count} is not in {report}");
     }
     assert!(!report.contains("Whitfield") && !report.contains("Okafor"), "{report}");
