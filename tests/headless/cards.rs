@@ -9,6 +9,7 @@ use crate::ada;
 use crate::servers_or_skip;
 
 #[test]
+#[ignore = "full suite"]
 fn a_link_brings_its_card_along() {
     let (pds, mastodon) = servers_or_skip!();
     let site = tempfile::tempdir().unwrap();

@@ -160,6 +160,7 @@ fn a_catalogues_recipe_becomes_a_rule_that_is_switched_off() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn members_run_only_the_organisations_version_and_agree_to_more_themselves() {
     let Some(server) = TeamServer::start() else { return };
     let (owner, ben) = bakery(&server);

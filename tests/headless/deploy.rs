@@ -356,6 +356,7 @@ fn the_kubernetes_server_starts_after_its_migration_job() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_publisher_is_set_up_in_its_container_and_unlocks_after_a_restart() {
     let (Some(file), Some(objects)) = (released("compose.yaml"), released("kubernetes/publisher.yaml")) else { return };
     let vault = json!({ "protection": { "protection": "passphrase", "passphrase": PASSPHRASE } }).to_string();

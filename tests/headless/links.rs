@@ -71,6 +71,7 @@ fn a_post_goes_out_with_its_links_and_its_language() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn bluesky_gets_ten_images_as_a_gallery_and_a_gif_as_a_video() {
     let (pds, mastodon) = servers_or_skip!();
     let ada = Scene::new(pds, mastodon);

@@ -101,6 +101,7 @@ fn work_without_the_laptop(collects_figures: bool) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_move_keeps_the_retention_periods_and_an_erasure_reaches_the_copies_from_before_it() {
     let machine = Machine::start();
     let (folder, _ground, _clock, app) = ada::start();

@@ -119,6 +119,7 @@ fn a_post_waits_while_the_proxy_is_down_and_then_goes_through_it_once() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_check_names_each_problem_and_the_offices_root_certificate_works() {
     let Some(mut proxy) = Tinyproxy::start() else { return };
     let (mut laptop, certificates) = (laptop(), tempfile::tempdir().unwrap());

@@ -84,6 +84,7 @@ fn the_sample_shows_trends_and_recommendations_marked_as_sample() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_post_that_did_well_is_offered_again_once() {
     let app = App::new();
     app.ask("open_sample", json!({ "kind": "stress" }));

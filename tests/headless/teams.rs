@@ -551,6 +551,7 @@ fn who_looked_at_the_clock_once_publishes_again_from_every_profile() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_pause_is_for_every_profile_and_each_is_taken_over() {
     let server = server_or_skip!();
     let mut ada = with_two_profiles(&server);

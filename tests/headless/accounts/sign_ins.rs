@@ -82,6 +82,7 @@ fn with_keyring(pds: &Pds, mastodon_url: &str) -> (tempfile::TempDir, Ground, Ar
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_revoked_sign_in_keeps_its_schedule_and_goes_on_after_ada_reconnects() {
     let (pds, mastodon) = servers_or_skip!();
     let (folder, ground, clock, ada, account) = with_keyring(pds, &mastodon.url);

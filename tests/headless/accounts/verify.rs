@@ -146,6 +146,7 @@ fn not_even_an_owner_gets_around_an_approval_chain() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn it_passes_on_the_scripted_networks_and_lists_what_cannot_be_deleted() {
     passes_on([Network::Instagram]);
 }

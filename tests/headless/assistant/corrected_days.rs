@@ -94,6 +94,7 @@ fn an_earlier_end_wins_over_the_words_and_names_the_part_that_has_no_day() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn scheduled_parts_follow_and_one_undo_brings_all_back() {
     let (laptop, item, parts) = promoted();
     let scheduled = &parts[1..];

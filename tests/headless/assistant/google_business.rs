@@ -48,6 +48,7 @@ fn google_gets_one_plain_post_with_a_button_and_without_a_phone_number() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn an_offer_goes_to_google_once_with_its_days_and_follows_their_correction() {
     const PIE: &str = "pie and a coffee for £5";
     let laptop = Computer::at("2027-01-04T08:00:00Z");

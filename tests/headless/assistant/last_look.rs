@@ -65,6 +65,7 @@ fn a_connected_writers_last_look_can_be_tried_again() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn an_untouched_draft_is_fixed_and_one_undo_list_takes_that_back() {
     let scene = Scene::bare();
     let [wrong, right] = planned(&scene);

@@ -159,6 +159,7 @@ fn a_later_month_may_come_at_once_and_be_cut_off_anywhere() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_only_photo_is_offered_while_it_rests_and_otherwise_says_from_when() {
     let scene = Scene::bare();
     let persona = with_topics(&scene.laptop);

@@ -150,6 +150,7 @@ fn can_be_scheduled(scene: &Scene) -> bool {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn other_words_stop_and_hold_a_post_until_it_is_edited_or_confirmed() {
     for is_confirmed in [false, true] {
         let scene = midweek();

@@ -110,6 +110,7 @@ fn a_note_is_private_until_it_is_posted_as_typed() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_writers_items_are_stored_once_and_a_question_holds_only_its_post() {
     let scene = midweek();
     set_up(&scene.laptop, &["x"]);
@@ -200,6 +201,7 @@ fn the_connected_model_reads_the_notes_before_its_posts_are_checked() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn colleagues_share_notes_and_only_those_who_may_change_facts_store_their_items() {
     let Some(server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

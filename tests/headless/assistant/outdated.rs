@@ -286,6 +286,7 @@ fn a_cancelled_event_holds_its_announcement_and_not_the_apology() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_colleagues_post_is_held_once_when_it_meets_an_offline_change() {
     let Some(mut server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

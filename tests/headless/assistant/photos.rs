@@ -295,6 +295,7 @@ fn one_member_adds_photos_and_another_describes_them() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_same_photos_and_calendar_from_two_computers_exist_once() {
     let Some(mut server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

@@ -291,6 +291,7 @@ fn a_wish_in_a_note_is_used_up_and_is_no_instruction() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn fewer_posts_leave_the_draft_with_a_wish() {
     for wished in 0..2 {
         let scene = Scene::bare();
@@ -434,6 +435,7 @@ fn a_clients_comment_states_no_fact_and_their_no_stays() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_wish_and_its_rewrite_reach_a_colleague() {
     let Some(server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);
@@ -471,6 +473,7 @@ fn a_quotation_may_span_the_items_of_the_wishs_note() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_wishs_new_price_needs_no_citation_and_its_old_one_is_held() {
     let scene = Scene::bare();
     let laptop = &scene.laptop;

@@ -198,6 +198,7 @@ fn a_profile_leads_to_a_bio_and_five_questions() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn colleagues_share_what_was_answered_and_skipped() {
     let Some(server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

@@ -63,6 +63,7 @@ pub fn photo_on_card(program: &impl Program, draft: &Value) -> Value {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_photo_lands_on_its_post_with_one_undo_and_a_retake_replaces_it() {
     let laptop = Computer::new();
     let week = plan_with_shots(&laptop);
@@ -111,6 +112,7 @@ fn a_scheduled_post_needs_no_photo_and_a_new_sign_off_after_one() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_business_without_posts_is_asked_for_three_new_photos_a_week_and_the_brief_offers_them_first() {
     let laptop = Computer::new();
     set_up(&laptop, &["instagram"]);

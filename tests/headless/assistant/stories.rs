@@ -206,6 +206,7 @@ fn a_writers_story_takes_no_slot_and_stays_one_through_a_wish_and_a_new_account(
 }
 
 #[test]
+#[ignore = "full suite"]
 fn two_offline_computers_add_one_story() {
     let Some(mut server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

@@ -115,6 +115,7 @@ fn images_of_versions(laptop: &Computer, post: &Value) -> Vec<Value> {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_published_posts_replaced_cards_go_and_what_can_be_restored_or_was_reviewed_stays() {
     let laptop = Computer::new();
     let week = plan_with_shots(&laptop);

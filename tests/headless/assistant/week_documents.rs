@@ -48,6 +48,7 @@ impl WeekDocuments {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_colleague_gets_them() {
     let Some(server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

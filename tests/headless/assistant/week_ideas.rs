@@ -210,6 +210,7 @@ fn a_customers_question_reaches_the_writer_only_on_request_and_names_nobody() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn two_computers_add_each_idea_once() {
     let Some(mut server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

@@ -285,6 +285,7 @@ fn without_a_model_no_card_shows_another_product_or_person() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_writers_name_for_the_business_waits_for_one_answer() {
     let scene = Scene::bare();
     let persona = set_up(&scene.laptop, &["linkedin"]);
@@ -320,6 +321,7 @@ fn a_writers_name_for_the_business_waits_for_one_answer() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_writers_name_replaces_a_guess_before_the_cards_are_drawn() {
     let scene = Scene::bare();
     let persona = set_up(&scene.laptop, &["linkedin"]);
@@ -387,6 +389,7 @@ fn an_accepted_name_reaches_the_description_and_is_undone_in_one_step() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_writers_look_replaces_a_guessed_one_and_never_a_chosen_one() {
     for (chosen, expected) in [(None, "classic"), (Some("poster"), "poster")] {
         let scene = Scene::bare();

@@ -171,6 +171,7 @@ fn a_model_that_fails_or_is_cancelled_loses_nothing_and_goes_on_later() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn replaced_and_discarded_topics_do_not_come_back_and_both_can_be_undone() {
     let scene = Scene::bare();
     set_up(&scene.laptop, &["linkedin"]);
@@ -226,6 +227,7 @@ fn schedule_all_leaves_what_changed_contradicts_the_facts_or_is_only_a_note() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn it_learns_from_edits_tells_the_model_and_forgets() {
     let scene = Scene::bare();
     set_up(&scene.laptop, &["linkedin"]);
@@ -308,6 +310,7 @@ pub(super) fn from_site(scene: &Scene, site: &Site) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_websites_passage_is_scheduled_only_after_a_person_has_kept_or_edited_it() {
     let scene = Scene::bare();
     let site = Site::empty();

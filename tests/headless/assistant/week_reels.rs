@@ -312,6 +312,7 @@ fn an_answer_leaves_a_drafts_own_choice_alone() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_connected_model_plans_a_reel_and_a_cancelled_one_leaves_its_carousel() {
     let scene = bakery(&["instagram"]);
     let _gate = Gate::close(&scene.laptop);

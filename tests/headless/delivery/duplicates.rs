@@ -100,6 +100,7 @@ fn a_server_that_ignores_keys_and_hides_the_post_gets_it_once() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn an_equal_post_of_another_delivery_is_not_taken_for_the_lost_one() {
     for (gotosocial, state, count) in [(true, "unsure", 1), (false, "published", 2)] {
         let Some(mastodon) = ada::own_mastodon() else { return };

@@ -110,6 +110,7 @@ fn a_resume_reaches_the_computer_that_paused() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_pause_of_one_computer_says_who_goes_on() {
     let Some(bakery) = Bakery::open() else { return };
     let only_here = bakery.ada.ask("set_publishing", json!({ "paused": true, "only_here": true }));
@@ -122,6 +123,7 @@ fn a_pause_of_one_computer_says_who_goes_on() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_pause_that_the_server_doesnt_have_says_so_and_survives_a_restart() {
     let Some(mut bakery) = Bakery::open() else { return };
     bakery.server.stop();

@@ -394,6 +394,7 @@ fn the_command_line_takes_back_what_a_teammate_has_deleted() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_command_line_does_not_call_a_post_unpublished_after_a_lost_answer() {
     let Setup { app, server, proxy, device, .. } = setup();
     app.end();

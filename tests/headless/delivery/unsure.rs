@@ -60,6 +60,7 @@ impl Scene {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn after_its_hour_mastodons_key_protects_no_more_and_ada_is_asked() {
     let Some(mastodon) = ada::own_mastodon() else { return };
     let scene = Scene::new(&mastodon);
@@ -134,6 +135,7 @@ fn a_server_that_stays_down_after_it_committed_makes_ada_look_herself() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_clock_set_back_pauses_publishing_until_ada_has_looked() {
     let (_, mastodon) = servers_or_skip!();
     let scene = Scene::new(mastodon);

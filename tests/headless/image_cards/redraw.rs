@@ -64,6 +64,7 @@ fn a_brand_that_changes_back_without_showing_is_not_offered_for_ever() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_redraw_lapses_sign_offs_and_skips_what_a_client_rejected_or_what_is_due() {
     let (_folder, _, clock, app) = ada::start();
     let [linkedin] = accounts(&app, ["linkedin"]);
@@ -127,6 +128,7 @@ fn a_card_without_a_look_is_redrawn_in_its_personas() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_samples_personas_have_different_looks_and_their_cards_are_up_to_date() {
     let (_folder, _, _, app) = ada::start();
     ask(&app, "open_sample", json!({}));

@@ -50,6 +50,7 @@ fn accounts(installed: &Value) -> Result<String, String> {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn it_gives_claude_the_tools_of_the_documented_set_up_and_no_others() {
     let device = Device::new();
     ada::add_manual(&device, "x", "ryebakery");

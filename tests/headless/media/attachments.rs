@@ -85,6 +85,7 @@ fn a_colleague_gets_the_document_and_the_captions() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_guest_sees_the_document_that_they_approve() {
     let Some(server) = TeamServer::start() else { return };
     let ((ada, _ben), email) = (bakery(&server), TeamServer::address("Finn"));

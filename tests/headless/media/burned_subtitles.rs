@@ -14,6 +14,7 @@ fn subtitle(laptop: &Inside, media: &Value, sentences: &[(u32, u32, &str)]) -> V
 }
 
 #[test]
+#[ignore = "full suite"]
 fn subtitles_have_the_personas_colour_and_the_previews_times_and_place() {
     let (_folder, _, _, laptop) = ada::start();
     let persona = add_persona(&laptop, "Bakery", &json!([]));
@@ -44,6 +45,7 @@ fn subtitles_have_the_personas_colour_and_the_previews_times_and_place() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn emoji_have_their_colours_and_letters_without_a_font_are_refused() {
     let (_folder, _, _, laptop) = ada::start();
     let media = make(&laptop, "talk.mp4", "-f lavfi -i color=black:s=360x640:d=0.4:r=25");

@@ -70,6 +70,7 @@ fn without_x264_an_encoder_is_used_only_if_it_works() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_systems_encoder_is_tried_and_used_with_its_own_options() {
     let ((_folder, _, _, laptop), programs) = (ada::start(), tempfile::tempdir().unwrap());
     let media = brought(&laptop, "oven.mp4", film::BREAD)["id"].take();

@@ -242,6 +242,7 @@ const ROOM: &str =
     r#"{ "bytes": 5000000, "duration_ms": 140000, "long_side": 160, "pixels": 4294967295, "rate": 20000, "slow": 0 }"#;
 
 #[test]
+#[ignore = "full suite"]
 fn a_film_is_made_to_fit_and_stands_beside_the_one_it_is_made_of() {
     let ada = Scene::new();
     let room: Value = serde_json::from_str(ROOM).unwrap();

@@ -166,6 +166,7 @@ fn rotated_silent_odd_sized_and_hdr_videos_are_edited() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn what_is_missing_is_named_with_what_to_do() {
     let (_folder, ground, _, laptop) = ada::start();
     let mute = brought(&laptop, "mute.mov", film::TURNED)["id"].take();

@@ -144,6 +144,7 @@ fn a_mastodon_competitor_that_fails_keeps_its_figures_and_stops_no_other() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_team_shares_its_searches_and_a_member_without_a_login_is_told() {
     let Some(server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

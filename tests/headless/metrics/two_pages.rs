@@ -133,6 +133,7 @@ fn a_first_report_is_in_the_clients_language_and_counts_and_shows_posts_without_
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_samples_two_pages_have_the_figures_of_get_customers() {
     let (_folder, _ground, _clock, app) = ada::start();
     ask(&app, "open_sample", json!({}));

@@ -20,6 +20,7 @@ fn set_versions(linkedin: &Platform, day: &str, active: &[&'static str]) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_post_goes_out_once_after_linkedin_retires_its_version() {
     let (studio, linkedin) = (Studio::new(), Platform::start(Network::LinkedIn));
     // a profile, because nothing but its posts uses the versioned API

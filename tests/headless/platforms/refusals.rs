@@ -20,6 +20,7 @@ fn linkedin_error(status: u16, message: &str) -> Response {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_temporary_refusal_is_retried_and_the_post_goes_out_once() {
     let studio = Studio::new();
     // the last number counts posts, comments and unused containers

@@ -229,6 +229,7 @@ fn the_posts_other_account_is_not_disturbed() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn an_approved_post_keeps_its_approval_and_a_colleagues_copy_counts() {
     let Some(team) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&team);

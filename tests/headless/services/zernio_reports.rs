@@ -57,6 +57,7 @@ fn a_post_that_is_held_for_an_ended_login_is_taken_back_before_reconnecting_publ
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_post_that_zernio_is_still_publishing_is_waited_for_up_to_nine_hours() {
     for ends_well in [true, false] {
         let (f, account) = connected(Network::LinkedIn);

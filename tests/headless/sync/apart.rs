@@ -197,6 +197,7 @@ fn is_published_once_after_the_update(proxy: &Proxy, laptops: [&Laptop; 2], netw
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_post_whose_sender_is_refused_after_its_ticket_ends_unconfirmed() {
     let Some((team, proxy)) = TeamServer::start_behind_a_proxy() else { return };
     let network = GoToSocial::start();
@@ -207,6 +208,7 @@ fn a_post_whose_sender_is_refused_after_its_ticket_ends_unconfirmed() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_colleague_with_the_login_looks_up_the_post_of_a_refused_sender() {
     let Some((team, proxy)) = TeamServer::start_behind_a_proxy() else { return };
     let network = GoToSocial::start();

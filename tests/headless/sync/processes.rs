@@ -40,6 +40,7 @@ fn posts(laptop: &Laptop) -> Value {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn calls_at_the_same_moment_all_write_to_the_organisation() {
     let Some(server) = TeamServer::start() else { return };
     let (mut ada, ben) = bakery(&server);
@@ -67,6 +68,7 @@ fn calls_at_the_same_moment_all_write_to_the_organisation() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn an_organisation_that_does_not_open_is_an_error_and_never_the_personal_workspace() {
     let Some(server) = TeamServer::start() else { return };
     let (mut ada, _ben) = bakery(&server);
@@ -94,6 +96,7 @@ fn an_organisation_that_does_not_open_is_an_error_and_never_the_personal_workspa
 }
 
 #[test]
+#[ignore = "full suite"]
 fn serve_sends_what_calls_change_and_answers_sync_now() {
     /// Far less than the minute between two syncs of an idle process.
     const PROMPTLY: Duration = Duration::from_secs(20);

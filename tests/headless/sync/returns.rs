@@ -139,6 +139,7 @@ on_both!(what_a_restored_server_does_not_know_stays_on_every_laptop, |mut server
 });
 
 #[test]
+#[ignore = "full suite"]
 fn a_server_that_comes_back_without_its_ledger_empties_no_laptop() {
     let Some(mut server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

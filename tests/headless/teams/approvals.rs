@@ -158,6 +158,7 @@ fn is_account(laptop: &Laptop) {
 
 /// Bea and Cara decide while the server is gone; Dan writes on meanwhile. What they said counts for what they saw and for nothing else.
 #[test]
+#[ignore = "full suite"]
 fn what_is_said_offline_counts_only_if_the_text_is_still_the_same() {
     let (pds, mastodon) = servers_or_skip!();
     let Some(mut server) = TeamServer::start() else { return };
@@ -401,6 +402,7 @@ fn what_is_due_while_the_server_stays_away_is_missed_and_asked_about() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn what_went_out_since_the_backup_is_not_offered_as_missed_by_the_restored_server() {
     let (pds, mastodon) = servers_or_skip!();
     let Some(mut server) = TeamServer::start() else { return };

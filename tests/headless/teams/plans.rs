@@ -37,6 +37,7 @@ fn upgrades(ada: &Laptop, stripe: &Stripe, others: &[&Laptop]) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn work_done_offline_beyond_a_limit_is_kept_and_goes_through_after_an_upgrade() {
     let (Some(mut server), Some(stripe)) = (TeamServer::start(), Stripe::start()) else { return };
     server.sells_plans(&stripe);
@@ -80,6 +81,7 @@ fn work_done_offline_beyond_a_limit_is_kept_and_goes_through_after_an_upgrade() 
 }
 
 #[test]
+#[ignore = "full suite"]
 fn after_a_downgrade_every_scheduled_post_goes_out() {
     let (pds, mastodon) = servers_or_skip!();
     let (Some(mut server), Some(stripe)) = (TeamServer::start(), Stripe::start()) else { return };

@@ -102,6 +102,7 @@ fn an_erasure_reaches_every_computer_also_one_that_was_offline() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_deleted_organisation_leaves_its_members_computers() {
     let Some(mut server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);
@@ -125,6 +126,7 @@ fn a_deleted_organisation_leaves_its_members_computers() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn retention_reaches_the_figures_on_a_computer() {
     let Some(server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);

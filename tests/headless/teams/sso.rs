@@ -85,6 +85,7 @@ fn two_organisations_sign_in_their_own_people_and_one_requires_it() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn work_done_with_a_session_that_is_too_old_syncs_after_signing_in_again() {
     let Some(server) = TeamServer::start() else { return };
     let (ada, ben) = bakery(&server);
@@ -105,6 +106,7 @@ fn work_done_with_a_session_that_is_too_old_syncs_after_signing_in_again() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_laptop_that_publishes_is_warned_before_and_after_its_session_ends() {
     const HOUR: Duration = Duration::from_secs(60 * 60);
     let Some(server) = TeamServer::start() else { return };

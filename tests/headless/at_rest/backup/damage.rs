@@ -92,6 +92,7 @@ fn damaged_files(program: &impl Program) -> Value {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_damaged_file_of_a_backup_loses_no_more_than_itself() {
     let (old, mut random) = (laptop(), Rng::with_seed(SEED));
     let (marked, drive) = (Marked::write(&old, 1), Drive::with_backup(&old));
@@ -139,6 +140,7 @@ fn a_damaged_file_of_a_backup_loses_no_more_than_itself() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_damaged_file_of_a_workspace_is_survived_or_named_and_never_spoils_the_backup() {
     let mut random = Rng::with_seed(SEED);
     for is_encrypted in suite::size(vec![true], vec![true, false]) {

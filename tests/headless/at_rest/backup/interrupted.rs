@@ -59,6 +59,7 @@ fn kills_during_backups_and_restores_lose_nothing() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn pruning_survives_a_kill_and_leaves_another_computers_backups_alone() {
     let mut old = laptop();
     let (marked, mut drive) = (Marked::write(&old, 0), Drive::with_backup(&old));

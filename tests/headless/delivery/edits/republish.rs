@@ -34,6 +34,7 @@ fn nothing_is_deleted_while_publishing_is_paused_and_nothing_is_sent_unless_it_w
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_old_post_waits_for_the_approval_of_its_copy() {
     let Some(team) = TeamServer::start() else { return };
     let ((ada, ben), server) = (bakery(&team), GoToSocial::start());

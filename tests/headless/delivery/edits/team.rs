@@ -10,6 +10,7 @@ use crate::ada;
 use crate::teams::bakery;
 
 #[test]
+#[ignore = "full suite"]
 fn an_edit_that_arrives_second_is_refused() {
     let Some((team, proxy)) = TeamServer::start_behind_a_proxy() else { return };
     let (ada, ben) = bakery(&team);

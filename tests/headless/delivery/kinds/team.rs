@@ -17,6 +17,7 @@ fn publish_now(laptop: &Laptop, account: &str, text: &str) -> String {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn publish_now_survives_an_outage_and_a_restored_server_does_not_repeat_it() {
     let Some(mut server) = TeamServer::start() else { return };
     let ((ada, mut ben), network) = (bakery(&server), GoToSocial::start());
@@ -48,6 +49,7 @@ fn publish_now_survives_an_outage_and_a_restored_server_does_not_repeat_it() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn the_servers_retention_keeps_a_post_while_its_repost_waits() {
     let Some(server) = TeamServer::start() else { return };
     let (ada, network) = (Laptop::new("Ada", &server), GoToSocial::start());

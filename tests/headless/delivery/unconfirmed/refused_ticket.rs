@@ -55,6 +55,7 @@ fn ada_overtakes_ben<T>(state: &str, disconnect: impl Fn(&Laptop) -> T, reconnec
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_post_goes_out_once_when_a_slow_computer_is_refused_its_ticket() {
     let stall_sync = |ben: &Laptop| {
         let organisation = ben.ask("get_teams", json!({}))["teams"][0]["organisation"].take();

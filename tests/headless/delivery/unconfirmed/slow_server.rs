@@ -21,6 +21,7 @@ fn owner(team: &TeamServer, network: &GoToSocial) -> (Laptop, String) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_slow_ticket_is_used_within_its_life_or_returned_with_the_cause() {
     let Some((team, proxy)) = TeamServer::start_behind_a_proxy() else { return };
     let (network, to_network) = GoToSocial::behind_proxy();
@@ -67,6 +68,7 @@ fn a_slow_ticket_is_used_within_its_life_or_returned_with_the_cause() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_claim_on_a_post_that_changed_meanwhile_is_not_left_to_expire() {
     let Some((team, proxy)) = TeamServer::start_behind_a_proxy() else { return };
     let (network, ben) = (GoToSocial::start(), Laptop::new("Ben", &team));

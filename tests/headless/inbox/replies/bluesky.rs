@@ -95,6 +95,7 @@ fn notifications_come_from_the_real_app_view() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_chat_is_answered_in_the_chat_and_never_repeated_automatically() {
     let (pds, _) = servers_or_skip!();
     let [author, ben] = ["ada", "ben"].map(|name| BlueskyPerson::new(pds, name));

@@ -36,6 +36,7 @@ fn cancelling_looks_for_the_reply_first() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_computer_that_cannot_look_does_not_offer_the_text_again() {
     let Some(team) = TeamServer::start() else { return };
     let ((ada, ben), server) = (bakery(&team), GoToSocial::start());

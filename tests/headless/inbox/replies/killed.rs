@@ -58,6 +58,7 @@ fn on_bluesky(in_chat: bool) {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn in_a_bluesky_chat() {
     on_bluesky(true);
 }

@@ -123,6 +123,7 @@ fn a_reply_waits_for_approval_and_a_new_message_stops_it() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_colleagues_reply_is_stopped_if_its_question_was_edited() {
     let Some(team) = TeamServer::start() else { return };
     let (ada, ben, server) = connected(&team);

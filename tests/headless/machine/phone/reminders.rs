@@ -33,6 +33,7 @@ fn a_reminder_is_handed_over_however_late_and_never_sent() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn in_a_team_it_reaches_the_phone_of_whoever_scheduled_it() {
     let Some(server) = TeamServer::start() else { return };
     let (owner, ben) = bakery(&server);
@@ -49,6 +50,7 @@ fn in_a_team_it_reaches_the_phone_of_whoever_scheduled_it() {
 }
 
 #[test]
+#[ignore = "full suite"]
 fn a_post_on_a_colleagues_phone_stays_manual_when_the_account_is_connected() {
     let Some(server) = TeamServer::start() else { return };
     let (owner, mut ben) = bakery(&server);
