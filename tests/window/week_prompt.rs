@@ -89,6 +89,7 @@ fn without_ai_a_week_with_only_a_photo_asks_for_a_line_or_news() {
     window.choose_files("#plan-photo-files", &[photo.as_path()]);
     window.see_within("Added 1 photo", 3 * PATIENCE);
     shows(&window, "#plan-start:not([aria-busy])", 1);
+    shows(&window, ".new-photos", 1);
     by_id(&window, "plan-start").click();
     shows(&window, "input[id^='photos-line-']", 1);
     window.press(&[key::ESCAPE]);
