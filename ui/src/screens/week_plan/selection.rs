@@ -44,15 +44,22 @@ pub fn use_selection(cells: Vec<(PostId, Date)>, period: Period, drafts: usize, 
     last_index.replace(index);
     let current = cells.get(index).copied().filter(|_| is_active);
     use_effect_with((current, cells.clone(), drafts), |(current, ..)| {
-        let is_adrift = platform::focused().is_none_or(|focused| {
-            focused.matches("#screen, #screen-title, #week-plan, #planned-posts, .planner").unwrap_or(false)
-        });
-        if let Some(post) = current.filter(|_| is_adrift) {
-            let element = platform::document().and_then(|document| document.get_element_by_id(&element_id(post)));
-            element.iter().for_each(platform::focus_in_place);
-        }
+        let Some(post) = *current else { return };
+        focus_if_adrift(post);
+        // the link that opened the screen may have the focus until then
+        platform::after_frame(move || focus_if_adrift(post));
     });
     Selection { cells, days, period, index, select: selected.setter().to_callback().reform(Some) }
+}
+
+fn focus_if_adrift(post: PostId) {
+    let is_adrift = platform::focused().is_none_or(|focused| {
+        focused.matches("#screen, #screen-title, #week-plan, #planned-posts, .planner").unwrap_or(false)
+    });
+    if is_adrift {
+        let element = platform::document().and_then(|document| document.get_element_by_id(&element_id(post)));
+        element.iter().for_each(platform::focus_in_place);
+    }
 }
 
 impl Selection {
