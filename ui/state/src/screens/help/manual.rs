@@ -60,7 +60,8 @@ pub fn parse(source: &str) -> Parser<'_> {
 }
 
 fn sections_of(source: &str) -> Vec<Section> {
-    let (mut sections, mut in_heading) = (Vec::<Section>::new(), false);
+    let mut sections = Vec::<Section>::new();
+    let mut in_heading = false;
     for event in parse(source) {
         match (event, sections.last_mut()) {
             (Event::Start(Tag::Heading { level, .. }), _) => {
