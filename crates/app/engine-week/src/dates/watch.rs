@@ -23,7 +23,7 @@ const FORGET_AFTER: SignedDuration = SignedDuration::from_hours(2);
 
 #[boxed::boxed]
 pub async fn watch(host: Host, engine: Arc<Engine>) {
-    let call = Call { host, engine, caller: 0, chosen: None, is_only_persona: false };
+    let call = Call::background(host, engine);
     loop {
         // the vault opens a moment after the start
         let mut events = call.engine.keeper().events.subscribe();

@@ -223,7 +223,7 @@ async fn add_new(
 
 /// Checks a workspace's folders for as long as this process publishes it.
 pub async fn watch(host: &Host, engine: &Shared) {
-    let call = Call { host: host.clone(), engine: Arc::clone(engine), caller: 0, chosen: None, is_only_persona: false };
+    let call = Call::background(host.clone(), Arc::clone(engine));
     let mut pause = PAUSE;
     loop {
         engine.ports.clock.sleep(pause).await;

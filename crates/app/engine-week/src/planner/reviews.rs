@@ -113,7 +113,7 @@ pub async fn forget_reviews(host: &Host, engine: &Shared) {
 
 /// Returns `false` if an erasure waits for a delivery.
 async fn follow(host: &Host, engine: &Shared) -> bool {
-    let call = Call { host: host.clone(), engine: Arc::clone(engine), caller: 0, chosen: None, is_only_persona: false };
+    let call = Call::background(host.clone(), Arc::clone(engine));
     remove_outdated(&call).await.unwrap_or_else(|error| {
         tracing::info!(error.code = ?error.code, "posts could not follow their reviews");
         true

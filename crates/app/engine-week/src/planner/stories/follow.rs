@@ -56,7 +56,7 @@ pub async fn watch(host: &Host, engine: &Shared) {
     if engine.sample {
         return;
     }
-    let call = Call { host: host.clone(), engine: Arc::clone(engine), caller: 0, chosen: None, is_only_persona: false };
+    let call = Call::background(host.clone(), Arc::clone(engine));
     loop {
         let mut events = engine.events.subscribe();
         let has_stories = follow_all(&call).await;
