@@ -13,7 +13,6 @@ mod tokens;
 mod words;
 
 use std::collections::BTreeSet;
-use std::marker::PhantomData;
 use std::ops::Range;
 
 use jiff::civil::{Date, Weekday};
@@ -119,7 +118,7 @@ pub struct Guess {
 /// The days of one text.
 #[derive(Debug)]
 pub struct Reading<'a> {
-    text: PhantomData<&'a str>,
+    text: &'a str,
     written: Date,
     sentences: Vec<Sentence>,
     found: Vec<Found>,
@@ -143,14 +142,14 @@ fn few(mut choices: Vec<Period>) -> Vec<Period> {
     choices
 }
 
-impl Reading<'_> {
-    fn new(text: &str, language: Option<&str>, calendar: Calendar, is_request: bool) -> Self {
+impl<'a> Reading<'a> {
+    fn new(text: &'a str, language: Option<&str>, calendar: Calendar, is_request: bool) -> Self {
         let mut sentences = tokens::sentences(text, language);
         for sentence in &mut sentences {
             sentence.mark_days(is_request);
         }
         let found = context::find(&sentences, calendar, is_request);
-        let mut reading = Self { text: PhantomData, written: calendar.today, sentences, found, mentions: Vec::new() };
+        let mut reading = Self { text, written: calendar.today, sentences, found, mentions: Vec::new() };
         reading.mentions = reading.found.iter().flat_map(|found| reading.mentions_of(found)).collect();
         reading
     }

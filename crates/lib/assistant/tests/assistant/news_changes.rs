@@ -124,6 +124,8 @@ fn two_prices_change_nothing_unless_the_first_is_the_items_own() {
         ("Haircut: from $30\nShave: $20\nColour: $60", RISE),
         (PRICES, "From February 1 a haircut is $30 or $32."),
         (PRICES, "From February 1 a haircut is $30 instead of $28."),
+        (PRICES, "From February 1 a haircut rises from $30 by $5."),
+        (PRICES, "From February 1 a haircut is $30\n→ $45 with a shave"),
         (PRICES, "From February 1 a kids haircut goes from $30 to $32."),
         (PRICES, "From February 1 a gift card goes from $30 to $32."),
         (PRICES, "From February 1 a haircut is $30 and a massage is $32."),
@@ -132,6 +134,16 @@ fn two_prices_change_nothing_unless_the_first_is_the_items_own() {
         !expected(&lasting(note, &index(list), &[]), "A haircut is $30.", AFTER).is_empty()
     };
     assert_eq!(Vec::from_iter(rows.into_iter().filter(warns)), []);
+}
+
+#[test]
+fn up_to_and_an_arrow_lead_to_a_new_price_but_a_dash_does_not() {
+    let known = index("Cakes: $30\nPies: $20\nTarts: $60");
+    let wanted = |prices: &str| {
+        expected(&lasting(&format!("From February 1 cakes {prices}."), &known, &[]), "Cakes are $30.", AFTER).concat()
+    };
+    let notes = ["go from $30 up to $45", "$30 → $45", "$30 -> $45", "$30->$45", "$30-$45"];
+    assert_eq!(notes.map(wanted), ["$45", "$45", "$45", "$45", ""]);
 }
 
 #[test]
