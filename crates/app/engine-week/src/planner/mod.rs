@@ -124,6 +124,8 @@ struct Planner {
     /// An ISO 639-1 code, for comparing words.
     language: String,
     history: Vec<Entry>,
+    /// Where the `history` begins.
+    history_from: Timestamp,
     /// The scheduled and published posts around that time.
     posts: Vec<Post>,
     lessons: Vec<Lesson>,
@@ -145,6 +147,40 @@ impl Planner {
         accounts: &[AccountId],
         around: Timestamp,
     ) -> Result<Self, ApiError> {
+        let mut planner = Self::read(call, persona, accounts, around, plus(call.engine.now(), -HISTORY_S)).await?;
+        let call = &planner.call;
+        let engine = &*call.engine;
+        if let Some(id) = persona {
+            planner.choices = reel::remembered(engine, id).await?;
+            planner.times = Times::read(engine, id).await?;
+            planner.website =
+                engine.document::<Website>(Website::id_of(id)).await?.map(|one| one.text).unwrap_or_default();
+        }
+        planner.language = sources::language(call, &planner.audiences).await?;
+        let learned = lessons::learned(call, &planner.history, &planner.language).await?.0;
+        planner.lessons = learned.into_iter().map(|one| one.lesson).collect();
+        let in_use = photos::in_use(&planner.posts, &planner.history, around..=around, &[]);
+        planner.library = photos::for_rules(call, &planner.website, in_use).await?;
+        Ok(planner)
+    }
+
+    /// Only for finding free slots and places. It lacks what drafts are written and illustrated with.
+    #[boxed::boxed]
+    async fn for_slots(call: &Call, persona: PersonaId, around: Timestamp) -> Result<Self, ApiError> {
+        // a slot's time zone may be another
+        let history_from = plus(around.min(call.engine.now()), -sources::DISCARDED_REST_S - DAY_S);
+        Self::read(call, Some(persona), &[], around, history_from).await
+    }
+
+    /// The accounts, the instructions and the posts.
+    #[boxed::boxed]
+    async fn read(
+        call: &Call,
+        persona: Option<PersonaId>,
+        accounts: &[AccountId],
+        around: Timestamp,
+        history_from: Timestamp,
+    ) -> Result<Self, ApiError> {
         let call = call.for_persona(persona).await?;
         let engine = &call.engine;
         let mut blank = draft_of(&call, persona).await?;
@@ -164,39 +200,31 @@ impl Planner {
         audiences.retain(|audience| persona.is_some_and(|persona| audience.text.personas.contains(&persona)));
         blank.audience = audiences.first().map(|audience| audience.id);
         let audiences: Vec<Audience> = audiences.into_iter().map(|audience| audience.text).collect();
-        let (mut website, mut history) = (Website::default(), Vec::new());
-        let mut times = Times::default();
-        let mut choices = Options::default();
+        let mut history = Vec::new();
         let mut instructions = Vec::new();
         if let Some(id) = persona {
-            choices = reel::remembered(engine, id).await?;
             instructions.extend(told::instructions(engine, id).await?.into_iter().map(|one| one.text));
-            times = Times::read(engine, id).await?;
-            website = engine.document::<Website>(Website::id_of(id)).await?.map(|one| one.text).unwrap_or_default();
-            history = stored::since(engine, persona, plus(engine.now(), -HISTORY_S)).await?;
+            history = stored::since(engine, persona, history_from).await?;
         }
-        let language = sources::language(&call, &audiences).await?;
-        let learned = lessons::learned(&call, &history, &language).await?.0;
-        let lessons = learned.into_iter().map(|one| one.lesson).collect();
+        let language = engine.texts().language.code().to_owned();
         let posts = posts_around(&call, around).await?;
-        let library =
-            photos::for_rules(&call, &website, photos::in_use(&posts, &history, around..=around, &[])).await?;
         Ok(Self {
             call,
             around,
             blank,
             accounts: chosen,
             video_accounts,
-            choices,
+            choices: Options::default(),
             audiences,
-            website,
+            website: Website::default(),
             language,
             history,
+            history_from,
             posts,
-            lessons,
+            lessons: Vec::new(),
             instructions,
-            library,
-            times,
+            library: Vec::new(),
+            times: Times::default(),
             piece: None,
         })
     }

@@ -134,7 +134,7 @@ async fn get_week_schedule(call: &Call, command: GetWeekSchedule) -> Result<Week
 async fn missing(call: &Call, persona: PersonaId, command: &GetWeekSchedule) -> Result<Vec<When>, ApiError> {
     period::span(&call.engine, command.from, command.weeks)?;
     let Ok(Period { days, .. }) = Period::new(&call.engine, command.from, command.weeks) else { return Ok(Vec::new()) };
-    let planner = Planner::new(call, Some(persona), &[], days.start).await?;
+    let planner = Planner::for_slots(call, persona, days.start).await?;
     let places = planner.places(&days, &planner.ideas().await?, Entry::is_unwritten).await?;
     Ok(places.into_iter().map(|place| place.slot.when).collect())
 }

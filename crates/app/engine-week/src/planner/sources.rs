@@ -31,7 +31,7 @@ use jiff::civil::{Date, DateTime};
 use super::{DAY_S, HISTORY_S, Planner, REST_S};
 
 /// A discarded topic isn't proposed again for this long.
-const DISCARDED_REST_S: i64 = 60 * DAY_S;
+pub(super) const DISCARDED_REST_S: i64 = 60 * DAY_S;
 /// A campaign gets a post in each of its weeks.
 const CAMPAIGN_REST_S: i64 = 3 * DAY_S;
 /// What a topic loses for having had a post, however long ago.

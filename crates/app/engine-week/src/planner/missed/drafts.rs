@@ -71,7 +71,7 @@ pub(in crate::planner) async fn new_times(
     }
     let mut days = Days::read(engine).await?;
     let ahead = days.range();
-    let mut slots = Planner::new(call, Some(persona), &[], ahead.start).await?.free_slots(&ahead).await?;
+    let mut slots = Planner::for_slots(call, persona, ahead.start).await?.free_slots(&ahead).await?;
     for entry in overdue {
         let post = entry.post.id;
         times.extend(take_time(engine, entry, &mut slots, &mut days, SOON_DAYS).await?.map(|to| (post, to)));

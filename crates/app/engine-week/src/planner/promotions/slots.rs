@@ -1,18 +1,21 @@
 //! Keeps a slot for each missing part: one near its day, or else one that is moved there. A Story gets a time of its own.
 
+use std::borrow::Cow;
 use std::ops::Range;
 
 use contract::ApiError;
 use domain::account::Account;
-use domain::promotion::{Due, Part};
+use domain::document::holiday_choice::HolidayChoice;
+use domain::job::{DAY_S, plus};
+use domain::promotion::{Due, Part, Subject};
 use domain::queue::{Day, Queue};
 use jiff::Timestamp;
 use jiff::civil::{Date, DateTime};
 
 use super::{Promoted, Promotions};
-use crate::planner::Planner;
 use crate::planner::slots::{Place, Reserved, Slot};
-use crate::planner::stored::Entry;
+use crate::planner::stored::{self, Entry};
+use crate::planner::{HISTORY_S, Planner};
 
 /// Whether one of the queues has this time.
 pub(in crate::planner) fn usual_time(queues: &[Queue], local: DateTime) -> bool {
@@ -61,6 +64,23 @@ impl Planner {
         }
     }
 
+    /// Its history, or a longer one if a post about one of the `promotions` may be older.
+    #[boxed::boxed]
+    async fn history_for(&self, promotions: &Promotions) -> Result<Cow<'_, [Entry]>, ApiError> {
+        let engine = &*self.call.engine;
+        let now = engine.now();
+        let since = |one: &Promoted| match one.subject {
+            // its lead time may have been longer
+            Subject::Holiday(_) => plus(now, -(i64::from(HolidayChoice::LEAD_DAYS_MAX) + 7) * DAY_S),
+            _ => plus(one.since, -DAY_S),
+        };
+        let from = promotions.all.iter().map(since).fold(now, Ord::min).max(plus(now, -HISTORY_S));
+        if from >= self.history_from {
+            return Ok(Cow::Borrowed(self.history.as_slice()));
+        }
+        Ok(Cow::Owned(stored::since(engine, self.call.persona(), from).await?))
+    }
+
     pub(in crate::planner) fn is_story(&self, part: Part) -> bool {
         part == Part::Remind && self.accounts.iter().any(Account::takes_stories)
     }
@@ -76,9 +96,10 @@ impl Planner {
         let day_of = |at: Timestamp| engine.time_zone().to_datetime(at).date();
         let period = day_of(days.start)..=day_of(days.end);
         let promotions = self.promotions(*period.end()).await?;
+        let history = self.history_for(&promotions).await?;
         let mut wanted = Vec::new();
         for one in promotions.all.iter().filter(|one| !one.is_asked) {
-            let missing = promotions.standing(engine, one, &self.history).missing;
+            let missing = promotions.standing(engine, one, &history).missing;
             wanted.extend(missing.into_iter().filter(|due| period.contains(&due.day)).map(|due| (one, due)));
         }
         // a start has only one day
