@@ -111,6 +111,19 @@ fn enquiries_and_reviews_count_for_their_business_and_the_brief_gets_no_customer
 }
 
 #[test]
+fn an_enquiry_before_both_periods_shows_since_when_its_business_counts_its_kind() {
+    let f = Fixture::new(Service::Zernio);
+    let [shop, other] = ["Shop", "Other"].map(|name| add_persona(&f.app, name, &[]));
+    for (persona, age, is_booking) in
+        [(&other, 400, true), (&shop, 300, false), (&shop, 200, false), (&shop, 5, true), (&shop, 5, true)]
+    {
+        f.ask("add_enquiry", json!({ "for_persona": persona, "day": ago(age), "is_booking": is_booking }));
+    }
+    let counted = f.ask("get_customers", json!({ "for_persona": shop, "from": ago(30), "to": ago(2) }));
+    assert_eq!([compared(&counted["enquiries"]), compared(&counted["bookings"])], [json!([0, 0]), json!([2, null])]);
+}
+
+#[test]
 fn an_edited_review_counts_when_it_was_first_written() {
     let (f, _) = connected(Network::GoogleBusiness);
     let write = |comment: &str| {

@@ -6,13 +6,30 @@ use std::ops::Range;
 
 use contract::ApiError;
 use domain::id::{AccountId, ConversationId, PostId};
-use domain::inbox::{Lead, Mark, MarkValue};
-use engine_core::bulk::json;
+use domain::inbox::Lead;
+use engine_core::bulk::{json, text};
 use engine_core::engine::Engine;
 use jiff::Timestamp;
-use wire::inbox::Body;
 
 use crate::access::inbox_access;
+
+/// The marks of the accounts in value 1. The index has all that this reads.
+macro_rules! marks {
+    () => {
+        " FROM (SELECT account, owner, data ->> '$.mark.value.kind' AS kind, data ->> '$.mark.value.at' AS at, \
+             data ->> '$.mark.value.post' AS post FROM bulk_inbox_state INDEXED BY bulk_inbox_state_lead \
+           WHERE key GLOB 'lead/*' AND account IN (SELECT value FROM json_each(?1))) WHERE kind IN ('enquiry', 'booking')"
+    };
+}
+
+/// Those from time 2 until time 3, and the first earlier one of each group. Values 4 and 5 split the groups by post and conversation.
+const LEADS: &str = concat!(
+    "SELECT account, owner, kind = 'booking', at, post",
+    marks!(),
+    " AND at >= ?2 AND at < ?3 UNION ALL SELECT account, owner, kind = 'booking', min(at), post",
+    marks!(),
+    " AND at >= '1970' AND at < ?2 GROUP BY account, kind, iif(?4, post, NULL), iif(?5, owner, NULL)"
+);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct MarkedLead {
@@ -26,28 +43,33 @@ pub struct MarkedLead {
     pub post: Option<PostId>,
 }
 
-/// The enquiries and bookings of these accounts in a period, oldest first. It has only those in conversations that the user
-/// may read: see [`inbox_access`].
+/// The enquiries and bookings of these accounts in a period of whole seconds, oldest first. Of the earlier ones, it has at least
+/// the first of each kind, and with `by_post` the first of each kind about each post.
+///
+/// It has only those in conversations that the user may read: see [`inbox_access`].
 #[boxed::boxed]
 pub async fn marked_leads(
     engine: &Engine,
     accounts: &[AccountId],
     period: Range<Timestamp>,
+    by_post: bool,
 ) -> Result<Vec<MarkedLead>, ApiError> {
     let access = inbox_access(engine).await?;
-    let sql = "SELECT account, owner, data FROM bulk_inbox_state WHERE key GLOB 'lead/*' AND instr(?1, account)";
-    let rows = engine.bulk_rows(sql, vec![json(&accounts)], |row| {
-        Ok((row.parsed::<AccountId>()?, row.parsed::<ConversationId>()?, row.json::<Body>()?))
+    // without its Z, a time sorts before its fractions of a second
+    let bound = |at: Timestamp| text(at.to_string().trim_end_matches('Z'));
+    let values =
+        vec![json(&accounts), bound(period.start), bound(period.end), by_post.into(), (!access.rights.direct).into()];
+    let rows = engine.bulk_rows(LEADS, values, |row| {
+        Ok(MarkedLead {
+            account: row.parsed()?,
+            conversation: row.parsed()?,
+            kind: if row.total()? > 0 { Lead::Booking } else { Lead::Enquiry },
+            at: row.parsed()?,
+            post: row.maybe()?,
+        })
     });
-    let mut leads = Vec::new();
-    for (account, conversation, body) in rows.await? {
-        if let Body::Mark(Mark { value: MarkValue::Lead { kind, at: Some(at), post, .. }, .. }) = body
-            && period.contains(&at)
-            && access.require_read(account, conversation).is_ok()
-        {
-            leads.push(MarkedLead { account, conversation, kind, at, post });
-        }
-    }
+    let mut leads = rows.await?;
+    leads.retain(|lead| access.require_read(lead.account, lead.conversation).is_ok());
     leads.sort_by_key(|lead| (lead.at, lead.conversation, lead.kind));
     Ok(leads)
 }

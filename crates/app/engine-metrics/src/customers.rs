@@ -13,17 +13,35 @@ use domain::document::enquiry::Enquiry;
 use domain::id::{AccountId, PersonaId};
 use domain::network::Network;
 use domain::{Key, Record, Reject};
+use engine_core::bulk::text;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
 use engine_core::errors::storage;
 use engine_inbox::leads::marked_leads;
-use jiff::Timestamp;
 
 use crate::collect::collection_state;
 use crate::query::{bad_period, bounds, metric_accounts, metric_period};
 use crate::reviews::reviews;
 use crate::tables::action_days;
 use crate::unmeasured::{published_posts, published_results};
+
+/// The entered enquiries. The index has all that this reads.
+macro_rules! entered {
+    () => {
+        " FROM (SELECT data ->> '$.body.persona' AS persona, data ->> '$.body.day' AS day, \
+             data ->> '$.body.is_booking' AS is_booking, data ->> '$.body.post' AS post \
+           FROM document INDEXED BY enquiry_by_day WHERE type = 'enquiry' AND deleted = 0)"
+    };
+}
+
+/// Those from day 1 to day 2, and the first earlier one of each persona and kind. With value 3, also of each post.
+const ENTERED: &str = concat!(
+    "SELECT persona, day, is_booking, post",
+    entered!(),
+    " WHERE day BETWEEN ?1 AND ?2 UNION ALL SELECT persona, min(day), is_booking, post",
+    entered!(),
+    " WHERE day < ?1 GROUP BY persona, is_booking, iif(?3, post, NULL)"
+);
 
 #[handler]
 async fn get_customers(call: &Call, mut request: GetCustomers) -> Result<Customers, ApiError> {
@@ -59,9 +77,10 @@ pub async fn visible_customers(
     let previous_period = previous_for_customers(period, request.compare, today).ok_or_else(bad_period)?;
     let earlier = bounds(previous_period, &zone)?;
     let accounts = metric_accounts(engine, filter).await?;
+    let both = Period { from: previous_period.from, to: period.to };
     let (listings, leads, posts, previous_posts, reviews) = futures::try_join!(
-        Box::pin(listings(engine, &accounts, Period { from: previous_period.from, to: period.to })),
-        Box::pin(leads(engine, &accounts, &request.filter, hidden, until)),
+        Box::pin(listings(engine, &accounts, both)),
+        Box::pin(leads(engine, &accounts, &request.filter, hidden, both, is_of_posts(filter))),
         Box::pin(published_results(engine, filter, (since, until), u32::MAX)),
         Box::pin(published_posts::<BarePost>(engine, filter, earlier, u32::MAX)),
         Box::pin(reviews(engine, &accounts, (since, until), earlier)),
@@ -94,21 +113,27 @@ async fn listings(engine: &Engine, accounts: &[Account], days: Period) -> Result
     Ok(listings)
 }
 
+/// Those of the `days`, and as many earlier ones as show since when leads are counted.
 async fn leads(
     engine: &Engine,
     accounts: &[Account],
     filter: &Filter,
     hidden: &[PersonaId],
-    until: Timestamp,
+    days: Period,
+    by_post: bool,
 ) -> Result<Vec<Lead>, ApiError> {
     let ids: Vec<AccountId> = accounts.iter().map(|account| account.id).collect();
     let zone = engine.time_zone();
-    let marked = marked_leads(engine, &ids, Timestamp::UNIX_EPOCH..until).await?;
+    let (since, until) = bounds(days, &zone)?;
+    let marked = marked_leads(engine, &ids, since..until, by_post).await?;
     let marked = marked.into_iter().map(|lead| Lead::marked(lead.kind, zone.to_datetime(lead.at).date(), lead.post));
-    let mut entered = engine.documents::<Enquiry>().await?;
+    let rows = engine.bulk_rows(ENTERED, vec![text(days.from), text(days.to), by_post.into()], |row| {
+        Ok(Enquiry { persona: row.maybe()?, day: row.parsed()?, is_booking: row.total()? > 0, post: row.maybe()? })
+    });
+    let mut entered = rows.await?;
     // one without a persona may be a hidden one's
-    entered.retain(|one| one.text.persona.map_or(hidden.is_empty(), |persona| !hidden.contains(&persona)));
-    Ok(marked.chain(entered.iter().filter_map(|enquiry| Lead::entered(&enquiry.text, filter))).collect())
+    entered.retain(|one| one.persona.map_or(hidden.is_empty(), |persona| !hidden.contains(&persona)));
+    Ok(marked.chain(entered.iter().filter_map(|enquiry| Lead::entered(enquiry, filter))).collect())
 }
 
 #[handler]

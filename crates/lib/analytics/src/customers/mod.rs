@@ -35,7 +35,7 @@ pub struct Records {
     pub zone: TimeZone,
     pub filter: Filter,
     pub listings: Vec<Listing>,
-    /// Of any date. The first one shows since when they are counted.
+    /// Those of both periods, and earlier ones. The first one shows since when they are counted.
     pub leads: Vec<Lead>,
     /// Every copy that was published in the period, with or without figures.
     pub posts: Vec<PostResult>,
