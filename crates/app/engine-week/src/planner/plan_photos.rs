@@ -4,10 +4,9 @@ use std::collections::BTreeSet;
 
 use contract::ApiError;
 use contract::image_cards::FoundCard;
-use contract::library::{ListMedia, MediaFilter, MediaSort};
 use contract::looks::{ListPlanPhotos, PlanPhotos};
 use domain::id::{MediaId, PersonaId};
-use domain::media::MediaType;
+use domain::media::{Media, MediaType};
 use engine_cards::cards_shown_by;
 use engine_core::dispatch::{Call, handler};
 use engine_core::engine::Engine;
@@ -16,32 +15,47 @@ use engine_core::errors::storage;
 use super::{persona_of, reel, stored};
 
 const OTHERS_MAX: usize = 20;
-/// So many files are looked up at once, to leave out the cards.
-const BATCH: usize = 200;
+/// So many files of the library are read at once.
+const BATCH: u32 = 100;
 
 #[handler]
 async fn list_plan_photos(call: &Call, command: ListPlanPhotos) -> Result<PlanPhotos, ApiError> {
     let persona = persona_of(call, command.persona).await?;
     let call = &call.for_persona(Some(persona)).await?;
-    let mut planned = planned_photos(&call.engine, persona).await?;
-    let library = call.run(ListMedia { filter: MediaFilter::default(), sort: MediaSort::Newest }).await?.lines;
-    let is_still = |kind| matches!(kind, MediaType::Jpeg | MediaType::Png | MediaType::Webp);
-    let mut stills: Vec<MediaId> = library.iter().filter(|line| is_still(line.kind)).map(|line| line.media).collect();
-    planned.retain(|photo| stills.contains(photo));
+    let store = &call.engine.store;
+    let planned = planned_photos(&call.engine, persona).await?;
+    let planned = stills(call, store.media(&planned).await.map_err(storage)?).await?;
     let logo = engine_media::brand::stored(&call.engine, Some(persona)).await?.logo;
-    stills.retain(|file| !planned.contains(file) && Some(*file) != logo);
     let mut others = Vec::new();
-    for batch in stills.chunks(BATCH) {
-        let cards = cards_shown_by(&call.engine, &batch.iter().copied().collect()).await?;
-        let mut drawn: BTreeSet<MediaId> = cards.iter().flat_map(FoundCard::files).collect();
-        drawn.extend(reel::with_files(&call.engine, batch).await?.iter().filter_map(|reel| reel.cover));
-        others.extend(batch.iter().copied().filter(|file| !drawn.contains(file)));
-        if others.len() >= OTHERS_MAX {
+    let mut offset = 0;
+    while others.len() < OTHERS_MAX {
+        let page = store.library_page(offset, BATCH).await.map_err(storage)?;
+        if page.is_empty() {
             break;
         }
+        offset += BATCH;
+        let mut batch = stills(call, page).await?;
+        // an import meanwhile moves files to the next page
+        batch.retain(|file| !planned.contains(file) && !others.contains(file) && Some(*file) != logo);
+        let cards = cards_shown_by(&call.engine, &batch.iter().copied().collect()).await?;
+        let mut drawn: BTreeSet<MediaId> = cards.iter().flat_map(FoundCard::files).collect();
+        drawn.extend(reel::with_files(&call.engine, &batch).await?.iter().filter_map(|reel| reel.cover));
+        others.extend(batch.iter().copied().filter(|file| !drawn.contains(file)));
     }
     others.truncate(OTHERS_MAX);
     Ok(PlanPhotos { planned, others })
+}
+
+/// The still pictures among `files` that the persona's library lists. It leaves out a copy whose original it has.
+#[boxed::boxed]
+async fn stills(call: &Call, mut files: Vec<Media>) -> Result<Vec<MediaId>, ApiError> {
+    let is_there = |file: &Media| !file.deleted && call.shows(None, &file.owners);
+    files.retain(|file| is_there(file) && matches!(file.kind, MediaType::Jpeg | MediaType::Png | MediaType::Webp));
+    let sources = Vec::from_iter(files.iter().filter_map(|file| file.made_from).map(|made| made.media));
+    let mut originals = call.engine.store.media(&sources).await.map_err(storage)?;
+    originals.retain(is_there);
+    files.retain(|file| file.made_from.is_none_or(|made| originals.iter().all(|original| original.id != made.media)));
+    Ok(files.iter().map(|file| file.id).collect())
 }
 
 /// Each once. A crop stands for its original.

@@ -65,6 +65,16 @@ impl Store {
         self.select(TABLE, "WHERE deleted = 0 ORDER BY created_at DESC, id", vec![]).await
     }
 
+    /// A part of [`Store::library`].
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    #[boxed::boxed]
+    pub async fn library_page(&self, offset: u32, limit: u32) -> Result<Vec<Media>, StoreError> {
+        let clauses = "INDEXED BY media_newest WHERE deleted = 0 ORDER BY created_at DESC, id LIMIT ? OFFSET ?";
+        self.select(TABLE, clauses, vec![limit.into(), offset.into()]).await
+    }
+
     /// How many posts use each file; files that none uses are left out, and so are deleted posts.
     ///
     /// # Errors
@@ -144,6 +154,8 @@ mod tests {
         assert_eq!(found, [wheat.clone(), rye, wheat]);
         assert_eq!(store.media(&[]).await.unwrap(), []);
         assert_eq!(store.all_media().await.unwrap().len(), 2);
+        let pages = [store.library_page(0, 1).await.unwrap(), store.library_page(1, 5).await.unwrap()];
+        assert_eq!(pages.concat(), store.library().await.unwrap());
     }
 
     #[tokio::test]
