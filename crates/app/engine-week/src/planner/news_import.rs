@@ -14,7 +14,7 @@ use domain::document::instruction::Instruction;
 use domain::document::news::News;
 use domain::document::owner_note::OwnerNote;
 use domain::document::post_wish::{Asker, PostWish, Wish};
-use domain::document::{Body, Change, Typed, Write};
+use domain::document::{Body, Change, Document, Typed, Write};
 use domain::id::{DocumentId, PersonaId, PostId};
 use domain::{Key, Mutation, Record};
 use engine_assistant::facts::news::Item;
@@ -38,12 +38,8 @@ pub(super) async fn unread_notes(engine: &Engine, persona: PersonaId) -> Result<
     if !may_change_facts(engine).await? {
         return Ok(Vec::new());
     }
-    Ok(documents::<OwnerNote>(engine, persona)
-        .await?
-        .iter()
-        .filter(|note| !note.text.is_read)
-        .map(for_writer)
-        .collect())
+    let stored = engine.store.unread_notes(persona).await.map_err(storage)?;
+    Ok(stored.iter().filter_map(Document::read::<OwnerNote>).map(|note| for_writer(&note)).collect())
 }
 
 /// What an answer's items came to.

@@ -45,6 +45,17 @@ impl Store {
         self.select(TABLE, clauses, vec![from.to_string().into(), persona.map(|id| id.to_string()).into()]).await
     }
 
+    /// The persona's notes that no writer has read, oldest first.
+    ///
+    /// # Errors
+    /// The database cannot be read.
+    #[boxed::boxed]
+    pub async fn unread_notes(&self, persona: PersonaId) -> Result<Vec<Document>, StoreError> {
+        let clauses = "INDEXED BY unread_note WHERE type = 'owner_note' AND deleted = 0 \
+                       AND data ->> '$.body.is_read' IS NOT 1 AND data ->> '$.body.persona' = ? ORDER BY created_at, id";
+        self.select(TABLE, clauses, vec![persona.to_string().into()]).await
+    }
+
     /// Those of these documents that exist, deleted ones too.
     ///
     /// # Errors
