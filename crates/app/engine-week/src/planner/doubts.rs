@@ -151,11 +151,14 @@ const fn is_likeness(problem: &Problem) -> bool {
 /// Whether the drafts among `all` whose words or topic it repeats have been discarded since.
 fn repeats_only_discarded(entry: &Entry, all: &[Entry]) -> bool {
     let own = (entry.proposal.text.as_str(), &entry.proposal.topic);
-    let mut alike = Vec::from_iter(all.iter().filter(|other| other.post.id != entry.post.id));
-    alike.retain(|other| is_repeat(own, (other.proposal.text.as_str(), &other.proposal.topic)));
+    let is_alike = |other: &Entry| {
+        other.post.id != entry.post.id && is_repeat(own, (other.proposal.text.as_str(), &other.proposal.topic))
+    };
     // a draft with such a problem was another repeat, and not the original
-    alike.iter().all(|other| other.is_discarded())
-        && alike.iter().any(|other| !other.proposal.problems.iter().any(is_likeness))
+    let is_original = |other: &Entry| !other.proposal.problems.iter().any(is_likeness);
+    // comparing is slow, and few drafts are discarded
+    all.iter().any(|other| other.is_discarded() && is_original(other) && is_alike(other))
+        && !all.iter().any(|other| !other.is_discarded() && is_alike(other))
 }
 
 pub(super) const fn contradiction_of(warning: &PlanWarning) -> Option<&Contradiction> {
