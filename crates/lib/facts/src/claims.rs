@@ -95,8 +95,13 @@ impl Claim {
             && ((counted.is_none() && (follows(Class::Price) || has_cents)) || is_listed());
         let kind = if is_price || value != found.value { Kind::Money } else { value.kind() };
         let is_rest = kind == Kind::Number && after.iter().any(|word| word.is(Class::Hedge));
+        // "up by £2", unlike "up to £10"
+        let is_difference = kind == Kind::Money
+            && !follows(Class::Discount)
+            && before.first().is_some_and(|word| word.is(Class::Preposition) && word.is(Class::End));
         if kind == Kind::Period
             || is_rest
+            || is_difference
             || follows(Class::Hedge)
             || before.first().is_some_and(|word| word.is(Class::Negation))
         {

@@ -147,6 +147,14 @@ fn up_to_and_an_arrow_lead_to_a_new_price_but_a_dash_does_not() {
 }
 
 #[test]
+fn the_amount_of_a_rise_is_no_price() {
+    let known = index(PRICES);
+    let wanted = |note: &str| expected(&lasting(note, &known, &[]), "A haircut is $32.", AFTER).concat();
+    let notes = ["Putting the haircut up by $2 from February", "Putting the haircut up to $35 from February"];
+    assert_eq!(notes.map(wanted), ["", "$35"]);
+}
+
+#[test]
 fn earlier_news_and_an_edited_list_know_a_price_too() {
     let known = index(PRICES);
     let second = "From February 1 a haircut goes from $32 to $36.";
