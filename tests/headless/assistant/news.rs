@@ -126,6 +126,26 @@ fn news_about_a_later_week_gets_a_reminder_that_follows_it() {
 }
 
 #[test]
+fn a_new_price_leaves_a_listed_item_with_a_similar_name_alone() {
+    let scene = midweek();
+    let persona = set_up(&scene.laptop, &["x"]);
+    let prices = "Manicure £10\nLuxury Manicure £15\nMini Facial £10\nFull Facial £15\nLuxury Facial £20";
+    scene.ask("save_fact", json!({ "persona": persona, "title": "Prices", "text": prices }));
+    add(&scene.laptop, "New prices: mini facial £12, full facial £18, manicure £12");
+    let expected = |text: &str| {
+        let checked = scene.ask("check_facts", json!({ "persona": persona, "text": text }));
+        checked["contradictions"][0]["expected"].clone()
+    };
+    let posts = [
+        "Treat yourself to a luxury facial for £20.",
+        "Book a luxury manicure for £15.",
+        "A full facial is £15.",
+        "Book a manicure for £10.",
+    ];
+    assert_eq!(json!(posts.map(expected)), json!([null, null, "£18", "£12"]));
+}
+
+#[test]
 fn news_outranks_the_other_facts_until_it_expires() {
     let scene = midweek();
     let persona = set_up(&scene.laptop, &["x"]);

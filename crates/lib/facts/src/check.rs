@@ -122,6 +122,24 @@ impl Index {
         conflicts
     }
 
+    /// Whether two texts, each with a price as it spells it, exactly name different items of these facts.
+    pub fn tells_apart(&self, one: (&str, &str), other: (&str, &str)) -> bool {
+        let [one, other] = [one, other].map(|(text, price)| self.named_exactly(text, price));
+        !one.is_empty()
+            && !other.is_empty()
+            && !one.iter().any(|one| other.iter().any(|other| std::ptr::eq(*one, *other)))
+    }
+
+    /// The known prices of the items to which `text` gives this `price`.
+    fn named_exactly(&self, text: &str, price: &str) -> Vec<&Claim> {
+        let stated = Statements::of_post(text);
+        let words = words(text);
+        let post = Post { text, words: &words };
+        let is_meant = |claim: &&Claim| claim.kind == Kind::Money && slice(text, claim.span.clone()) == price;
+        let facts = stated.claims.iter().filter(is_meant).flat_map(|claim| self.comparable(&post, claim, &[]));
+        facts.filter(|(found, ..)| found.fit == Fit::Same).map(|(.., fact)| fact).collect()
+    }
+
     pub(crate) fn hours(&self) -> Vec<(&Passage, &Hours)> {
         let passages = self.candidates(std::iter::once(HOURS_TERM), HOURS_CANDIDATES, |_| true).into_iter();
         passages.flat_map(|passage| self.statements(passage).hours.iter().map(move |hours| (passage, hours))).collect()

@@ -146,6 +146,12 @@ impl Indexed {
         near.into_iter().filter_map(|at| index.passages().get(at)).any(|passage| shows(passage.text(), &found.found))
     }
 
+    /// Whether the price that news contradicts is another listed item's: a manicure's says nothing of the luxury manicure.
+    fn is_other_item(&self, found: &Contradiction) -> bool {
+        found.kind == ContradictionKind::Value
+            && self.usual().tells_apart((&found.statement, &found.found), (&found.passage.text, &found.expected))
+    }
+
     /// Where a text contradicts the facts and the news of its `day`.
     /// That is `None` for a text that may be read on any day, such as a card in the library.
     fn conflicts(&self, text: &str, day: Option<Date>, checked: &mut Checked) -> Vec<Contradiction> {
@@ -157,7 +163,9 @@ impl Indexed {
             .clone();
         found.retain(|one| !self.news.excuses(one, text, day));
         match day {
-            Some(day) => self.news.added_to(found, text, day, &|one| self.is_usual(one)),
+            Some(day) => self.news.added_to(found, text, day, &|one, spares_usual| {
+                (spares_usual && self.is_usual(one)) || self.is_other_item(one)
+            }),
             None => found,
         }
     }

@@ -14,6 +14,9 @@ use domain::id::{DocumentId, PersonaId};
 use engine_core::engine::Engine;
 use jiff::civil::Date;
 
+/// Whether the other facts clear what news contradicts, given its [`Conflict::spares_usual`].
+type IsSpared<'a> = dyn Fn(&Contradiction, bool) -> bool + 'a;
+
 /// One piece of news, with its fact's id and title.
 #[derive(Debug)]
 pub struct Item {
@@ -100,9 +103,9 @@ impl CurrentNews {
         mut found: Vec<Contradiction>,
         text: &str,
         day: Date,
-        is_usual: &dyn Fn(&Contradiction) -> bool,
+        is_spared: &IsSpared<'_>,
     ) -> Vec<Contradiction> {
-        let mut all = self.check(text, day, is_usual);
+        let mut all = self.check(text, day, is_spared);
         let is_same_place = |one: &Contradiction| all.iter().any(|own| (own.start, own.end) == (one.start, one.end));
         found.retain(|one| one.kind == ContradictionKind::Avoid || !is_same_place(one));
         all.append(&mut found);
@@ -117,14 +120,14 @@ impl CurrentNews {
     }
 
     /// Later news outranks earlier news.
-    fn check(&self, text: &str, day: Date, is_usual: &dyn Fn(&Contradiction) -> bool) -> Vec<Contradiction> {
+    fn check(&self, text: &str, day: Date, is_spared: &IsSpared<'_>) -> Vec<Contradiction> {
         let mut all: Vec<Contradiction> = Vec::new();
         for item in &self.0 {
             all.retain(|earlier| !item.reading.backs_on(text, day, &earlier.statement, &earlier.found));
             let contradiction = |conflict: Conflict| {
                 let spares_usual = conflict.spares_usual;
                 let found = item.contradiction(text, conflict).filter(|found| !self.is_stated_beside(item, found));
-                found.filter(|found| !(spares_usual && is_usual(found)))
+                found.filter(|found| !is_spared(found, spares_usual))
             };
             for found in item.reading.conflicts(text, day).into_iter().filter_map(contradiction) {
                 // the variants of a post repeat its sentences
