@@ -59,6 +59,13 @@ fn today_needs_five_calls_and_one_file_of_code() {
     assert!(others.len() <= OTHERS_MAX, "{others:?}");
 }
 
+/// The fields of each line in the log.
+fn logged(desk: &Desk) -> Vec<Value> {
+    let logs = std::fs::read_dir(desk.profile().join("logs")).unwrap();
+    let log: String = logs.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()).collect();
+    log.lines().filter_map(|line| Some(serde_json::from_str::<Value>(line).ok()?["fields"].take())).collect()
+}
+
 fn loaded_groups(window: &Window) -> BTreeSet<String> {
     let code =
         "return performance.getEntriesByType('mark').flatMap(({ name }) => name.match(/^loaded (.+)/)?.[1] ?? [])";
@@ -85,11 +92,8 @@ fn the_shell_answers_those_calls_ahead_and_other_screens_load_on_intent() {
         until("two groups are loaded", 3 * PATIENCE, || Some(loaded_groups(&window)).filter(|all| all.len() > 1));
     assert_eq!(Vec::from_iter(unasked), ["calendar", "today"]);
 
-    let logs = std::fs::read_dir(desk.profile().join("logs")).unwrap();
-    let log: String = logs.map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap()).collect();
-    let lines = log.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
     // no page has the number 0
-    let ahead = lines.filter(|line| line["fields"]["caller"] == 0).map(|line| line["fields"]["command"].clone());
+    let ahead = logged(&desk).into_iter().filter(|call| call["caller"] == 0).map(|mut call| call["command"].take());
     assert_eq!(Vec::from_iter(texts(ahead.collect())), [&["get_calendar"][..], &FIRST[..]].concat());
 
     let point = "document.querySelector('.side a[href=\"#/settings\"]').dispatchEvent(new Event('pointerover', { bubbles: true }))";
@@ -101,4 +105,22 @@ fn the_shell_answers_those_calls_ahead_and_other_screens_load_on_intent() {
     window.button("Connect an account").click();
     until("the dialog's code is loaded", 3 * PATIENCE, || loaded_groups(&window).contains("forms").then_some(()));
     window.find("//dialog[@open]");
+}
+
+#[test]
+#[ignore = "full suite"]
+fn the_plans_answers_are_fetched_before_its_first_visit() {
+    let Some(mut desk) = Desk::new() else { return };
+    let mut demo = Command::new(testkit::programs::sendoff());
+    assert!(demo.arg("--profile").arg(desk.profile()).args(["demo", "--business"]).output().unwrap().status.success());
+    desk.logs_everything();
+    let window = desk.open();
+    let counts = || {
+        let calls = logged(&desk);
+        ["get_post_details", "list_plan_warnings", "list_post_changes"]
+            .map(|name| calls.iter().filter(|call| call["command"] == name).count())
+    };
+    let ahead = until("the answers are fetched", 3 * PATIENCE, || Some(counts()).filter(|all| !all.contains(&0)));
+    window.show("#/calendar/plan", ".planned-tool.change-photo");
+    assert_eq!(counts(), ahead);
 }

@@ -23,7 +23,7 @@ use crate::route::Route;
 use crate::state::browser::is_in_browser;
 
 /// What is loaded ahead waits this long, so that what the user asked for comes first.
-const AHEAD_MS: u32 = 500;
+pub const AHEAD_MS: u32 = 500;
 
 thread_local! {
     static LOADED: RefCell<Vec<Group>> = const { RefCell::new(Vec::new()) };
@@ -66,10 +66,6 @@ pub fn use_loading_ahead() {
         });
         move || drop(listeners)
     });
-}
-
-pub fn load_plan_ahead() {
-    load_ahead(&[Group::Plan]);
 }
 
 fn load_ahead(groups: &'static [Group]) {

@@ -72,6 +72,8 @@ pub enum Part {
     Palette(bool, Callback<()>, Offers),
     /// Offers "Plan my week" in the palette.
     PlanWeekCommand,
+    /// Draws nothing, fetches what the plan shows, and calls back.
+    PlanAnswers(Callback<()>),
     /// Whether the chat panel is open, and what closes it.
     Ask(bool, Callback<()>),
     /// Closed until somebody opens one.
@@ -199,6 +201,7 @@ groups! {
     }
     Plan in plan on calendar {
         Part::Screen(Route::WeekPlan) => html! { <screens::week_plan::WeekPlanScreen /> },
+        Part::PlanAnswers(ondone) => html! { <screens::week_plan::PlanAnswers {ondone} /> },
     }
     Calendar in calendar on today {
         Part::Screen(Route::Calendar) => html! { <screens::calendar::CalendarScreen /> },

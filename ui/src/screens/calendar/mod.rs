@@ -92,7 +92,7 @@ use crate::screens::dates::DateNote;
 use crate::screens::reposts::RepostDialog;
 use crate::screens::series::SeriesDialog;
 use crate::screens::trash::{DeleteDialog, TrashDialog};
-use crate::screens::week_plan::{use_plan_ahead, use_with_planned};
+use crate::screens::week_plan::{PlanAhead, use_with_planned};
 use crate::state::calendar::{Action, View};
 use crate::state::current::{Order, Place, Way};
 use crate::state::keys::Cmd;
@@ -135,7 +135,6 @@ pub fn CalendarScreen() -> Html {
     let calendar = use_query_if((!in_drafts).then(|| GetCalendar { from, to, filter: filter.clone() }));
     let calendar = use_with_placed(calendar, &filter, panel.opened);
     let calendar = use_with_planned(calendar, &filter);
-    use_plan_ahead();
     let unscheduled = use_unscheduled(&filter, !in_drafts && panel.opened.is_none());
     let shown_ideas = use_memo((ideas.dated.clone(), filter.text.clone()), |(dated, words)| {
         dated.iter().filter(|idea| has_words(&idea.title, words)).cloned().collect::<Vec<_>>()
@@ -460,6 +459,7 @@ pub fn CalendarScreen() -> Html {
     let keep = panel.opened.is_none() && (state.view == View::Month || state.view == View::Week && !by_hour);
     html! {
         <>
+            <PlanAhead />
             <div class={classes!("planner", panel.opened.map(|_| "with-panel"))} data-keep={keep.then_some("")}>
                 <div class="planner-main" {oncontextmenu} {onkeydown}>
                     <Head />

@@ -11,15 +11,18 @@ use domain::id::PostId;
 use domain::mutation::PostsChange;
 use domain::mutation::When;
 use domain::schedule::Schedule;
+use gloo_timers::future::TimeoutFuture;
 use jiff::Timestamp;
 pub use ui_state::screens::week_plan::calendar::is_planned;
 use ui_state::screens::week_plan::calendar::with_drafts;
+use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::backend::{Query, use_query};
 use crate::frame::context::{Clock, Toaster, use_clock, use_frame};
 use crate::frame::moves::before_move;
-use crate::later::load_plan_ahead;
+use crate::later::{AHEAD_MS, Later, Part, load};
+use crate::parts::Group;
 use crate::screens::compose::desk::wish_for;
 
 thread_local! {
@@ -58,15 +61,22 @@ pub fn use_with_planned(calendar: Query<Calendar>, filter: &Filter) -> Query<Cal
     Query { data: (*data).clone(), ..calendar }
 }
 
-/// Loads the plan's code while there are drafts to review.
-#[hook]
-pub fn use_plan_ahead() {
+/// Loads the plan's code and answers, once there are drafts to review. Draws nothing.
+#[component]
+pub fn PlanAhead() -> Html {
     let has_drafts = use_planned_drafts().data.is_some_and(|planned| !planned.drafts.is_empty());
-    use_effect_with(has_drafts, |has_drafts| {
+    let is_fetching = use_state_eq(|| false);
+    let set_fetching = is_fetching.setter();
+    use_effect_with(has_drafts, move |has_drafts| {
         if *has_drafts {
-            load_plan_ahead();
+            spawn_local(async move {
+                TimeoutFuture::new(AHEAD_MS).await;
+                set_fetching.set(load(Group::Plan).await);
+            });
         }
     });
+    let ondone = is_fetching.setter().to_callback().reform(|()| false);
+    html! { if *is_fetching { <Later part={Part::PlanAnswers(ondone)} wanted=false /> } }
 }
 
 /// Moves a planned draft without scheduling it.

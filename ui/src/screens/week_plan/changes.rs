@@ -17,7 +17,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use super::late_copy::copy_when_ready;
-use crate::backend::{call, use_query};
+use crate::backend::{call, use_current_query_if};
 use crate::components::use_steady;
 use crate::frame::context::{Toaster, use_toaster};
 use crate::platform;
@@ -235,7 +235,8 @@ async fn copy_request(persona: PersonaId) -> Result<Option<String>, ApiError> {
 #[hook]
 pub fn use_week_changes(persona: PersonaId, writer: &Writer) -> Changes {
     let toaster = use_toaster();
-    let query = use_query(ListPostChanges { persona: Some(persona) });
+    // a refresh that changes nothing draws nothing, so `is_loaded` would stay false
+    let query = use_current_query_if(Some(ListPostChanges { persona: Some(persona) }));
     let is_loaded = query.data.is_some() && !query.fetching;
     let all = query.data.unwrap_or_default();
     let copied = use_state_eq(|| None::<AttrValue>);

@@ -2,6 +2,7 @@
 
 mod acts;
 mod add;
+mod ahead;
 mod answer;
 mod band_ends;
 mod calendar;
@@ -11,6 +12,7 @@ mod chat;
 mod contact_sheet;
 mod days;
 mod delivery;
+mod details;
 mod discard;
 mod entry;
 mod gift_days;
@@ -51,9 +53,10 @@ use contract::personas::ListPersonas;
 use domain::id::PersonaId;
 use yew::prelude::*;
 
+pub use self::ahead::PlanAnswers;
 pub use self::answer::use_pasted_text;
 use self::calendar::use_planned_drafts;
-pub use self::calendar::{is_planned, move_planned, use_chosen_time, use_plan_ahead, use_with_planned};
+pub use self::calendar::{PlanAhead, is_planned, move_planned, use_chosen_time, use_with_planned};
 pub use self::entry::{
     Intent, PlanWeekButton, PlanWeekCommand, use_open_week, use_plan_week, use_planned_week, use_stopped_review_posts,
 };

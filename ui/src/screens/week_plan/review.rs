@@ -1,13 +1,10 @@
 //! One persona's weeks: the header, the posts or the month's grid with the editor beside them, and the bar that schedules them.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
-
 use contract::accounts::ListAccounts;
 use contract::plan_settings::GetPlanSettings;
 use contract::plan_warnings::ListPlanWarnings;
 use contract::week_plan::{DiscardPlannedDrafts, PlanRun, PlannedDraftView};
-use contract::week_schedule::{GetPostDetails, GetWeekReels, Hold, PostDetails};
+use contract::week_schedule::{GetWeekReels, Hold};
 use domain::id::{PersonaId, PostId};
 use gloo_timers::callback::Timeout;
 use ui_state::screens::week_plan::calendar::title;
@@ -20,6 +17,7 @@ use super::calendar::use_planned_drafts;
 use super::card::{Act, Card, Stage, element_id};
 use super::changes::{Changes, use_week_changes};
 use super::delivery::DeliveryBar;
+use super::details::use_details;
 use super::discard::{WhyDiscarded, use_discarded};
 use super::entry::use_fix_request;
 use super::month::Month;
@@ -33,7 +31,7 @@ use super::settings::SettingsMenus;
 use super::side::{self, Side};
 use super::unchecked::{MissedLastLook, Unchecked};
 use super::writing::{Shown, use_writing};
-use crate::backend::{prefetch, use_fresh_query_if, use_query, use_query_for};
+use crate::backend::{prefetch, use_query, use_query_for};
 use crate::components::{Bar, Glyph, Icon, IconButton, Menu, MenuItem, Skeleton, UnplannedAccounts, view};
 use crate::frame::context::{use_commands, use_frame};
 use crate::frame::dialogs::{Door, use_door};
@@ -71,27 +69,6 @@ fn use_until_read(is_running: bool, is_fetching: bool) -> bool {
         move || drop(timer)
     });
     is_writing
-}
-
-/// What the full tiles show of their posts.
-#[hook]
-fn use_details(posts: BTreeSet<PostId>) -> Rc<BTreeMap<PostId, Rc<PostDetails>>> {
-    let posts: Vec<PostId> = posts.into_iter().take(GetPostDetails::POSTS_MAX).collect();
-    // an earlier list's cached answer may be older than the one that is shown
-    let query = use_fresh_query_if((!posts.is_empty()).then_some(GetPostDetails { posts }));
-    let shown = use_mut_ref(BTreeMap::<PostId, Rc<PostDetails>>::new);
-    use_memo(query.data, move |all| {
-        let mut before = shown.take();
-        let mut now = BTreeMap::new();
-        for details in all.iter().flat_map(|all| all.iter()) {
-            let post = details.view.post.id;
-            // an unchanged tile's props then compare by address
-            let unchanged = before.remove(&post).filter(|kept| **kept == *details);
-            now.insert(post, unchanged.unwrap_or_else(|| Rc::new(details.clone())));
-        }
-        shown.borrow_mut().clone_from(&now);
-        now
-    })
 }
 
 /// The editor narrows the grid, which moves the tile of the post that it shows.

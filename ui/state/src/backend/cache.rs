@@ -118,6 +118,13 @@ impl Cache {
         }
     }
 
+    /// [`Cache::forget`], if a change has come since the answer was asked for.
+    pub fn forget_outdated(&mut self, key: &Key) {
+        if self.entries.get(key).is_some_and(|entry| entry.data.is_some() && (entry.stale || entry.fetching)) {
+            self.forget(key);
+        }
+    }
+
     /// A person asked to try again.
     pub fn refetch(&mut self, key: &Key) -> bool {
         self.entries.get_mut(key).is_some_and(|entry| {
@@ -324,6 +331,20 @@ mod tests {
         assert_eq!(text(&cache, &post), None);
         assert!(cache.settle(&post, (0, cache.asked(&post)), 3, answer("new")).changed);
         assert_eq!(text(&cache, &post), Some("new"));
+    }
+
+    #[test]
+    fn only_an_outdated_answer_is_forgotten_as_such() {
+        let mut cache = Cache::default();
+        let post = key("post");
+        cache.attach(&post, &[Tag::Posts]);
+        cache.settle(&post, (0, 1), 1, answer("old"));
+        cache.detach(&post);
+        cache.forget_outdated(&post);
+        assert_eq!(text(&cache, &post), Some("old"));
+        cache.invalidate(&[Tag::Posts]);
+        cache.forget_outdated(&post);
+        assert_eq!(text(&cache, &post), None);
     }
 
     #[test]

@@ -20,8 +20,8 @@ pub use ipc::{
 pub use lull::{invalidate_in_lull, is_typing, typed};
 pub use presence::{Follower, Presence};
 pub use query::{
-    Query, invalidate, prefetch, reset, supply_decoder, use_deferred_query_if, use_fresh_query_if, use_query,
-    use_query_for, use_query_if,
+    Query, invalidate, prefetch, reset, supply_decoder, use_current_query_if, use_deferred_query_if,
+    use_fresh_query_if, use_query, use_query_for, use_query_if,
 };
 pub use scope::PersonaScope;
 pub use vault_gate::{vault_settled, when_vault_is_needed};

@@ -28,18 +28,25 @@ fn decode<T: DeserializeOwned + 'static>(text: &str) -> Result<Rc<dyn Any>, ApiE
     Ok(Rc::new(ipc::decode::<T>(text)?))
 }
 
+/// Which cached answer a query may begin with.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Reuse {
+    Any,
+    Current,
+    Never,
+}
+
 struct Request {
     name: &'static str,
     body: Result<String, ApiError>,
     /// Instead of the surrounding scope.
     scope: Option<PersonaScope>,
-    /// A cached answer won't do.
-    fresh: bool,
+    reuse: Reuse,
 }
 
 impl Request {
     fn new<C: Command>(command: &C, scope: Option<PersonaScope>) -> Self {
-        Self { name: C::NAME, body: ipc::encode(command), scope, fresh: false }
+        Self { name: C::NAME, body: ipc::encode(command), scope, reuse: Reuse::Any }
     }
 
     fn key(self, around: PersonaScope) -> Option<(Key, Option<PersonaId>)> {
@@ -107,7 +114,12 @@ pub fn use_query_if<C: Command>(command: Option<C>) -> impl Hook<Output = Query<
 
 /// Like [`use_query_if`], but it doesn't begin with a cached answer. For an editor, where the user would type into an outdated text.
 pub fn use_fresh_query_if<C: Command>(command: Option<C>) -> impl Hook<Output = Query<C::Reply>> {
-    use_typed(command.map(|command| Request { fresh: true, ..Request::new(&command, None) }), C::ACCESS)
+    use_typed(command.map(|command| Request { reuse: Reuse::Never, ..Request::new(&command, None) }), C::ACCESS)
+}
+
+/// Like [`use_query_if`], but it doesn't begin with a cached answer that is known to be outdated.
+pub fn use_current_query_if<C: Command>(command: Option<C>) -> impl Hook<Output = Query<C::Reply>> {
+    use_typed(command.map(|command| Request { reuse: Reuse::Current, ..Request::new(&command, None) }), C::ACCESS)
 }
 
 /// Like [`use_query`], whichever persona is chosen.
@@ -141,12 +153,14 @@ fn use_untyped(request: Option<Request>, access: Access, decode: Option<Decode>)
     let redraw = use_force_update();
     let around = use_context::<PersonaScope>().unwrap_or_default();
     let presence = use_context::<Presence>();
-    let fresh = request.as_ref().is_some_and(|request| request.fresh);
+    let reuse = request.as_ref().map_or(Reuse::Any, |request| request.reuse);
     let (key, persona) = request.and_then(|request| request.key(around)).unzip();
     // not in an effect: an answer could come between the drawing and that, and nobody would hear of it
     use_memo(key.clone(), |key| {
-        if fresh && let Some(key) = key {
-            STORE.with_borrow_mut(|store| store.cache.forget(key));
+        match (reuse, key) {
+            (Reuse::Never, Some(key)) => STORE.with_borrow_mut(|store| store.cache.forget(key)),
+            (Reuse::Current, Some(key)) => STORE.with_borrow_mut(|store| store.cache.forget_outdated(key)),
+            _ => {}
         }
         key.clone().map(|key| watch_while_shown(presence, key, access, decode, Rc::new(move || redraw.force_update())))
     });

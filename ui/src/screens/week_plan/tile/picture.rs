@@ -130,7 +130,7 @@ pub struct Pictures {
     pub use_file: Option<Callback<File>>,
 }
 
-fn images_of(draft: &PlannedDraftView, stored: Option<&PostView>) -> Vec<Image> {
+pub fn images_of(draft: &PlannedDraftView, stored: Option<&PostView>) -> Vec<Image> {
     match stored {
         Some(stored) => stored.post.draft.base.parts.iter().flat_map(|part| &part.images).cloned().collect(),
         None => Vec::from_iter(draft.image.clone()),
