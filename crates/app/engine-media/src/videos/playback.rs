@@ -83,6 +83,8 @@ fn preview(program: &Path, folder: &Folder, media: &Media, stop: &AtomicBool) ->
     // ffmpeg's own Vorbis encoder is marked as experimental
     let sound = ["libvorbis", "libopus"].into_iter().find(|name| encoders.has(name)).unwrap_or("vorbis");
     command.args(["-c:v", picture, "-deadline", "realtime", "-cpu-used", "-8", "-g", "30", "-b:v", "1M"]);
+    // the installers' libvpx is built for real time only, and refuses ffmpeg's default
+    command.args(["-lag-in-frames", "0"]);
     command.args(["-c:a", sound, "-strict", "experimental", "-f", "webm", "pipe:1"]);
     let webm = ffmpeg::bytes(&mut command, PREVIEW_TIMEOUT, stop, PREVIEW_BYTES_MAX)?;
     Ok(format!("data:video/webm;base64,{}", BASE64.encode(webm)))
