@@ -195,6 +195,9 @@ impl Shots {
         self.open(&draft("", text, launch.get("persona"), launch.pointer("/targets/0/account")));
         window.press(&[key::CONTROL, "g"]);
         window.find("//img[@id='card-preview']");
+        window.find(
+            "//*[@role='radiogroup'][contains(@class, 'designer-gallery')][not(.//span[@class='designer-thumbnail'])]",
+        );
         self.take("card");
         window.discard();
 
