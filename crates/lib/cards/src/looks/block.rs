@@ -8,6 +8,8 @@ use crate::Rgb;
 
 /// Running text shrinks as far as this to keep a word, an address or a number on one line.
 const WHOLE_SIZE_MIN: f32 = 22.0;
+/// How far a single line's glyphs may reach from the baseline, in em. Piled-up accents reach further.
+const REACH_MAX: f32 = 1.4;
 
 /// Its origin is its top left corner.
 #[derive(Default)]
@@ -57,11 +59,13 @@ impl Text {
         Self { printed: Paragraph::printed(line), ink: setter.ink(&runs, pen.role), runs, pen }
     }
 
-    /// On one line, and smaller if it would be wider than `width`.
+    /// On one line, and smaller if it would be wider than `width` or reach into other lines.
     pub fn fitted(setter: &mut Typesetter, text: &str, pen: Pen, width: f32) -> Self {
         let paragraph = setter.paragraph(text, pen.role);
         let size = pen.size.min(width / paragraph.width(whole(&paragraph)).max(0.01));
-        Self::new(setter, &paragraph, paragraph.text(whole(&paragraph)), Pen { size, ..pen })
+        let text = Self::new(setter, &paragraph, paragraph.text(whole(&paragraph)), pen);
+        let size = size.min(pen.size * REACH_MAX / text.ink.above.max(text.ink.below).max(REACH_MAX));
+        Self { pen: Pen { size, ..pen }, ..text }
     }
 
     pub fn width(&self) -> f32 {

@@ -97,7 +97,7 @@ impl Style for Classic {
         let mut behind = Block::default();
         behind.stroke(notched(row, 12.0), metal, 2.0);
         let place = around(centre(place), place.width * 0.5, place.width * 0.36);
-        behind.centred(setter, marker, Pen::new(Role::Strong, 200.0, legible(tone.stress, tone.ground, 4.6)), place);
+        behind.centred(setter, marker, Pen::new(Role::Strong, 200.0, tone.small_stress()), place);
         Row { behind, ink: tone.ink }
     }
 

@@ -97,7 +97,7 @@ impl Style for Editorial {
         let mut behind = Block::default();
         behind.stroke(line([(row.x, row.y), (row.right(), row.y)]), tone.hairline(), 2.0);
         let place = around(centre(place), place.width * 0.6, place.width * 0.46);
-        behind.centred(setter, marker, Pen::new(Role::Stress, 200.0, legible(tone.stress, tone.ground, 4.6)), place);
+        behind.centred(setter, marker, Pen::new(Role::Stress, 200.0, tone.small_stress()), place);
         Row { behind, ink: tone.ink }
     }
 

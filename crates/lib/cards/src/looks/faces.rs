@@ -225,7 +225,9 @@ impl Typesetter {
             fonts.with_face(run.font, |face| {
                 let em = face.units_per_em;
                 let of_glyph = |glyph: &shaping::Glyph| {
-                    let is_space = run.text.get(glyph.text_range.clone()).is_some_and(|text| text.trim().is_empty());
+                    // an invisible joiner belongs to the space before it
+                    let cluster = run.text.get(glyph.text_range.clone());
+                    let is_space = cluster.is_some_and(|text| text.starts_with(char::is_whitespace));
                     match face.bounds(glyph.id.into()) {
                         Some(bounds) => Ink {
                             above: bounds.y_max / em + glyph.y_offset,

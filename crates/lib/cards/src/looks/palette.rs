@@ -62,13 +62,21 @@ pub struct Tone {
 impl Tone {
     /// Corrects each text colour, so that it can be read wherever it may lie.
     pub fn legible(self) -> Self {
-        let on_both = |color, ratio| legible(legible(color, self.ground, ratio), self.soft, ratio);
         Self {
-            ink: on_both(self.ink, CONTRAST_MIN + SPARE),
-            stress: on_both(self.stress, LARGE_CONTRAST_MIN + SPARE),
+            ink: self.on_both(self.ink, CONTRAST_MIN),
+            stress: self.on_both(self.stress, LARGE_CONTRAST_MIN),
             on_patch: legible(self.on_patch, self.patch, CONTRAST_MIN + SPARE),
             ..self
         }
+    }
+
+    /// The stress colour for small text, such as a list's numbers.
+    pub fn small_stress(self) -> Rgb {
+        self.on_both(self.stress, CONTRAST_MIN)
+    }
+
+    fn on_both(self, color: Rgb, ratio: f32) -> Rgb {
+        legible(legible(color, self.ground, ratio + SPARE), self.soft, ratio + SPARE)
     }
 
     /// For words that lie on a patch.

@@ -161,7 +161,8 @@ fn assert_tidy(card: &Rendered, about: &str) {
         assert!(is_inside, "{about} at {:?}: {text:?}", card.size);
         for other in &card.texts[..index] {
             let [x, y, to_x, to_y] = other.bounds;
-            let covers = left.max(x) + 0.5 < right.min(to_x) && top.max(y) + 0.5 < bottom.min(to_y);
+            // each baseline is rounded to a whole pixel
+            let covers = left.max(x) + 0.5 < right.min(to_x) && top.max(y) + 1.0 < bottom.min(to_y);
             assert!(!covers, "{about} at {:?}: {text:?} covers {other:?}", card.size);
         }
     }

@@ -2,6 +2,7 @@ use std::process::Command;
 
 use cards::Size;
 use cards::looks::Look;
+use image::imageops::FilterType;
 
 use crate::{Draft, photo};
 
@@ -33,7 +34,7 @@ fn tesseract_reads_every_template() {
                     image.crop_imm(left - margin, top - margin, right - left + 2 * margin, bottom - top + 2 * margin);
                 // it misreads letters that are hundreds of pixels high
                 let width = (strip.width() as f32 * (48.0 / text.font_size).min(1.0)) as u32;
-                strip.thumbnail(width, strip.height()).save(&path).unwrap();
+                strip.resize(width, strip.height(), FilterType::Triangle).save(&path).unwrap();
                 list.push_str(&format!("{}\n", path.display()));
             }
             let path = folder.path().join("list.txt");
