@@ -243,18 +243,18 @@ both!(a_post_whose_days_are_over_is_not_offered_but_can_be_marked_as_posted, |st
     let Some(bakery) = Bakery::new(store).await else { return };
     let Bakery { stage, ada, org, account, .. } = &bakery;
     let mut phone = bakery.phone_of(ada).await;
-    let at = jiff::Timestamp::from_second(stage.app.clock.now().as_second() + 120).unwrap();
-    let content = json!({ "text": "Rye is half price", "platform_identity_ids": [account], "scheduled_at": at });
+    let content = json!({ "text": "Rye is half price", "platform_identity_ids": [account] });
     let post = ada.send("POST /content", content).await.id();
     let mut stored = stored_post(stage, org, &post).await;
     let seen = Some(stored.seen());
-    stored.draft.days.until = stored.schedule.as_ref().map(|time| time.local.date());
+    stored.draft.days.until = Some(stage.app.clock.now().in_tz("UTC").unwrap().date().tomorrow().unwrap());
     let edit = Mutation::RestoreVersion { post: stored.id, read: stored.version, seen, draft: stored.draft };
     apply(stage, org, &edit).await;
-    stage.clock.advance(Duration::from_secs(120));
+    // due at once, because PostgreSQL's ledger reads the database's clock, which a test can't move
+    ada.send(&format!("POST /content/{post}/publish"), json!({})).await.is(202);
     let job = domain::id::JobId::of(post.parse().unwrap(), account.parse().unwrap());
     apply(stage, org, &Mutation::HandOver { job }).await;
-    stage.clock.advance(Duration::from_hours(25));
+    stage.clock.advance(Duration::from_hours(49));
 
     let path = format!("/phone/{org}/posts/{post}");
     let page = phone.get(&path).await;
