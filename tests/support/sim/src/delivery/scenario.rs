@@ -368,7 +368,7 @@ impl World {
             }
             // a person alone may stay paused, and nothing must go out then
             if self.computers[who].is_paused && (self.is_team() || self.random.percent(70)) {
-                self.toggle_pause(who, 0)?;
+                self.resume(who)?;
             }
         }
         self.calm_since = self.time.now();

@@ -1,13 +1,13 @@
 //! What happens around the posts: time, outages, restarts, settings, and changes made in other apps.
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use serde_json::json;
 
 use super::item::{Ban, Item, Mark};
 use super::site::PUBLISHING_TAKES;
 use super::time::{MINUTE, NEVER, SECOND};
 use super::traffic::UNCONFIRMED;
-use super::world::{ADA, Outcome, World};
+use super::world::{ADA, BEN, Outcome, World};
 
 /// Later times belong to the next day's posts, which no scenario waits for.
 pub const HORIZON: i64 = 12 * 60 * MINUTE;
@@ -101,11 +101,25 @@ impl World {
     pub fn set_paused(&mut self, who: usize, paused: bool) -> Result<()> {
         let began = self.time.now();
         let outcome = self.command(who, PAUSE, if paused { "pause" } else { "resume" }, json!({ "paused": paused }))?;
-        self.computers[who].is_paused = paused;
+        // until his computer hears that he is an administrator again, Ben can't end the team's pause
+        let lacks_right = matches!(&outcome, Outcome::Done(status) if status["may_pause_everyone"] == false);
+        self.computers[who].is_paused = paused || (who == BEN && lacks_right);
         self.items.iter_mut().for_each(|item| item.lift(began, |ban| ban.cause == PAUSE));
         if paused && who == ADA && matches!(outcome, Outcome::Done(_)) && self.sync(who)? {
             self.ban_everything(PAUSE);
         }
+        Ok(())
+    }
+
+    /// Ends this person's pause. No fault may be left.
+    pub fn resume(&mut self, who: usize) -> Result<()> {
+        self.set_paused(who, false)?;
+        if self.computers[who].is_paused {
+            self.sync_now(ADA, 0)?;
+            self.sync_now(who, 0)?;
+            self.set_paused(who, false)?;
+        }
+        ensure!(!self.computers[who].is_paused, "{} can't resume publishing", self.computers[who].name);
         Ok(())
     }
 
